@@ -40,7 +40,9 @@ public static class GrainAccess
             }
 
             var found = grains.GetGrain<T>(key);
-            Types<T>.Known = found is GrainReference it ? new(it.GrainId.Type, it.InterfaceType) : null;
+            Types<T>.Known = found is GrainReference reference
+                ? new(reference.GrainId.Type, reference.InterfaceType)
+                : null;
             return found;
         }
 

@@ -108,7 +108,7 @@ internal static partial class DeskEndpoints
 
     /// <summary>The signed-in caller. A key that is limited to scopes cannot sign in, because permissions at the desk depend on the role only.</summary>
     private static Caller CallerOf(HttpContext http) =>
-        http.Caller() is { Scopes.IsDefaultOrEmpty: true } it ? it : Caller.Public;
+        http.Caller() is { Scopes.IsDefaultOrEmpty: true } caller ? caller : Caller.Public;
 
     [GeneratedRegex("[^!-~]+")]
     private static partial Regex BeyondAscii();

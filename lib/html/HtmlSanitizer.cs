@@ -73,9 +73,9 @@ internal static class HtmlSanitizer
     private static string OfHtml(string html, bool linksAddresses)
     {
         // Creating a parser takes several times as long as parsing a short text.
-        var it = parser ??= new();
+        var htmlParser = parser ??= new();
         SanitizedHtmlWriter writer = new();
-        foreach (var node in it.ParseFragment(html, body ??= it.ParseDocument("").Body!))
+        foreach (var node in htmlParser.ParseFragment(html, body ??= htmlParser.ParseDocument("").Body!))
         {
             Write(node, writer, 0, linksAddresses);
         }

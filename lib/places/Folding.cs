@@ -35,14 +35,14 @@ internal static class Folding
     /// <summary>The word with Swedish and German letters replaced by Norwegian ones, and without optional accents.</summary>
     public static string Norwegian(string word) =>
         string.Concat(
-            word.Select(it =>
-                it switch
+            word.Select(character =>
+                character switch
                 {
                     'ö' => 'ø',
                     'ä' => 'æ',
                     'é' or 'è' or 'ê' => 'e',
                     'ó' or 'ò' or 'ô' => 'o',
-                    _ => it,
+                    _ => character,
                 }
             )
         );

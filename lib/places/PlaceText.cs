@@ -36,10 +36,13 @@ internal sealed class PlaceText
                 : null;
         return
         [
-            .. reader.phrases.Select(it =>
-                it with
+            .. reader.phrases.Select(phrase =>
+                phrase with
                 {
-                    Terms = [.. it.Terms.Select(term => ReferenceEquals(term, first) ? term : UnlessEveryday(term))],
+                    Terms =
+                    [
+                        .. phrase.Terms.Select(term => ReferenceEquals(term, first) ? term : UnlessEveryday(term)),
+                    ],
                 }
             ),
         ];

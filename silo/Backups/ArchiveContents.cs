@@ -23,12 +23,12 @@ internal static partial class ArchiveContents
             .Where(it => it.Kind is "TABLE" or "SEQUENCE" && it.Schema == schema)
             .Select(it => it.Name)
             .ToHashSet(StringComparer.Ordinal);
-        var isOwn = entries.ToLookup(it =>
-            it.Kind switch
+        var isOwn = entries.ToLookup(entry =>
+            entry.Kind switch
             {
-                "SCHEMA" => it.Name == schema,
-                "TABLE DATA" or "SEQUENCE SET" => it.Schema == schema && created.Contains(it.Name),
-                _ => it.Schema == schema && !it.Kind.StartsWith("PUBLICATION", StringComparison.Ordinal),
+                "SCHEMA" => entry.Name == schema,
+                "TABLE DATA" or "SEQUENCE SET" => entry.Schema == schema && created.Contains(entry.Name),
+                _ => entry.Schema == schema && !entry.Kind.StartsWith("PUBLICATION", StringComparison.Ordinal),
             }
         );
         return (

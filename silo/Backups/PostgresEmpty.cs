@@ -11,8 +11,8 @@ internal static class PostgresEmpty
 
     public static string Name(StorageOptions options)
     {
-        NpgsqlConnectionStringBuilder it = new(options.Database);
-        return it.Database ?? it.Username!;
+        NpgsqlConnectionStringBuilder builder = new(options.Database);
+        return builder.Database ?? builder.Username!;
     }
 
     /// <summary>Creates the database if it does not exist.</summary>

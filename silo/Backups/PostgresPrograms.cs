@@ -22,22 +22,22 @@ internal sealed partial class PostgresPrograms
     private PostgresPrograms(string folder, string connection)
     {
         _folder = folder;
-        NpgsqlConnectionStringBuilder it = new(connection);
-        var places = PostgresPlace.All(it);
+        NpgsqlConnectionStringBuilder builder = new(connection);
+        var places = PostgresPlace.All(builder);
         _environment =
         [
             ("PGHOST", string.Join(',', places.Select(place => place.Host))),
             ("PGPORT", string.Join(',', places.Select(place => place.Port.ToString(CultureInfo.InvariantCulture)))),
             ("PGTARGETSESSIONATTRS", places.Length > 1 ? "primary" : null),
-            ("PGDATABASE", it.Database ?? it.Username),
-            ("PGUSER", it.Username),
-            ("PGPASSWORD", it.Password),
-            ("PGPASSFILE", it.Passfile),
-            ("PGSSLMODE", Mode(it.SslMode)),
-            ("PGSSLROOTCERT", it.RootCertificate ?? Authorities(it.SslMode)),
-            ("PGSSLCERT", it.SslCertificate),
-            ("PGSSLKEY", it.SslKey),
-            ("PGOPTIONS", it.Options),
+            ("PGDATABASE", builder.Database ?? builder.Username),
+            ("PGUSER", builder.Username),
+            ("PGPASSWORD", builder.Password),
+            ("PGPASSFILE", builder.Passfile),
+            ("PGSSLMODE", Mode(builder.SslMode)),
+            ("PGSSLROOTCERT", builder.RootCertificate ?? Authorities(builder.SslMode)),
+            ("PGSSLCERT", builder.SslCertificate),
+            ("PGSSLKEY", builder.SslKey),
+            ("PGOPTIONS", builder.Options),
         ];
     }
 

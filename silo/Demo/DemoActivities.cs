@@ -76,14 +76,14 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         );
     }
 
-    private async Task Confirm(DemoFile.Activity it, CancellationToken cancellation)
+    private async Task Confirm(DemoFile.Activity activity, CancellationToken cancellation)
     {
-        var grain = grains.Activity(IdOf(it));
-        DemoSteps.Check(await grain.Confirm(DemoSteps.CommandFor("confirm", it.Id), null, cancellation));
-        if (it.WhyChanged is { } why)
+        var grain = grains.Activity(IdOf(activity));
+        DemoSteps.Check(await grain.Confirm(DemoSteps.CommandFor("confirm", activity.Id), null, cancellation));
+        if (activity.WhyChanged is { } why)
         {
             ShapeChange change = new(
-                it.Format == ActivityFormat.Digital ? ActivityShape.Digital : ActivityShape.Physical,
+                activity.Format == ActivityFormat.Digital ? ActivityShape.Digital : ActivityShape.Physical,
                 null,
                 null,
                 null,
@@ -92,39 +92,50 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
                 why
             );
             DemoSteps.Check(
-                await grain.Reshape(DemoSteps.CommandFor("reshape", it.Id), null, change, false, cancellation)
+                await grain.Reshape(DemoSteps.CommandFor("reshape", activity.Id), null, change, false, cancellation)
             );
         }
 
-        await Finish(grain, IdOf(it), it, cancellation);
+        await Finish(grain, IdOf(activity), activity, cancellation);
     }
 
-    private async Task Finish(IActivityGrain grain, ActivityId id, DemoFile.Activity it, CancellationToken cancellation)
+    private async Task Finish(
+        IActivityGrain grain,
+        ActivityId id,
+        DemoFile.Activity activity,
+        CancellationToken cancellation
+    )
     {
-        if (it.State == ActivityState.Open)
+        if (activity.State == ActivityState.Open)
         {
-            DemoSteps.Check(await grain.Open(DemoSteps.CommandFor("open-activity", it.Id), null, cancellation));
-            await SignUp(grain, it, cancellation);
+            DemoSteps.Check(await grain.Open(DemoSteps.CommandFor("open-activity", activity.Id), null, cancellation));
+            await SignUp(grain, activity, cancellation);
             await DemoSteps.DeliverOutbox(grain, clock, cancellation);
         }
-        else if (it.State is ActivityState.Held or ActivityState.Reported)
+        else if (activity.State is ActivityState.Held or ActivityState.Reported)
         {
-            DemoSteps.Check(await grain.Hold(DemoSteps.CommandFor("hold", it.Id), null, cancellation));
+            DemoSteps.Check(await grain.Hold(DemoSteps.CommandFor("hold", activity.Id), null, cancellation));
         }
 
-        foreach (var (i, question) in (it.GroupWork ?? []).Index())
+        foreach (var (i, question) in (activity.GroupWork ?? []).Index())
         {
             PartText text = new(question.Asked, $"{question.Answers} svar.");
             DemoSteps.Check(
                 await grains
                     .Proceedings(id)
-                    .Write(DemoSteps.CommandFor("ask", $"{it.Id}/{i}"), PartId.OfQuestion(i + 1), 0, text, cancellation)
+                    .Write(
+                        DemoSteps.CommandFor("ask", $"{activity.Id}/{i}"),
+                        PartId.OfQuestion(i + 1),
+                        0,
+                        text,
+                        cancellation
+                    )
             );
         }
 
-        if (it.State == ActivityState.Reported)
+        if (activity.State == ActivityState.Reported)
         {
-            DemoSteps.Check(await grain.Report(DemoSteps.CommandFor("report", it.Id), null, cancellation));
+            DemoSteps.Check(await grain.Report(DemoSteps.CommandFor("report", activity.Id), null, cancellation));
         }
     }
 
@@ -166,54 +177,57 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         }
     }
 
-    private static ImmutableArray<OrganisationId> OrganisersOf(DemoFile demo, DemoFile.Activity it) =>
+    private static ImmutableArray<OrganisationId> OrganisersOf(DemoFile demo, DemoFile.Activity activity) =>
         [
             .. (
-                it.Organisers
-                ?? demo.Activities!.TakeWhile(other => other != it)
+                activity.Organisers
+                ?? demo.Activities!.TakeWhile(other => other != activity)
                     .LastOrDefault(other =>
-                        other.Organisers is not null && it.Series is not null && other.Series == it.Series
+                        other.Organisers is not null && activity.Series is not null && other.Series == activity.Series
                     )
                     ?.Organisers
                 ?? []
             ).Select(centre => new OrganisationId(centre)),
         ];
 
-    private static ActivityProfile ProfileOf(DemoFile demo, DemoFile.Activity it)
+    private static ActivityProfile ProfileOf(DemoFile demo, DemoFile.Activity activity)
     {
         string?[] sentences =
         [
-            it.Summary,
-            it.Interested is { } interested ? $"{interested} meldte interesse." : null,
-            it.Participants is { } participants ? $"{participants} deltok." : null,
-            it.ParticipatingCentres is { } centres
+            activity.Summary,
+            activity.Interested is { } interested ? $"{interested} meldte interesse." : null,
+            activity.Participants is { } participants ? $"{participants} deltok." : null,
+            activity.ParticipatingCentres is { } centres
                 ? $"Disse sentrene deltok: {string.Join(", ", demo.Centres.Where(centre => centres.Contains(centre.Id)).Select(centre => centre.Name))}."
                 : null,
         ];
         var summary = string.Join(" ", sentences.OfType<string>());
         return new(
-            Kind: it.Kind,
-            Title: demo.Marked(OrganisersOf(demo, it)[0].Value, it.Title),
+            Kind: activity.Kind,
+            Title: demo.Marked(OrganisersOf(demo, activity)[0].Value, activity.Title),
             Language: "nb",
             Summary: summary.Length == 0 ? null : summary,
-            Series: it.Series,
-            Network: it.Network is { } network ? new NetworkId(network) : null,
-            Place: it.Place,
+            Series: activity.Series,
+            Network: activity.Network is { } network ? new NetworkId(network) : null,
+            Place: activity.Place,
             Url: null,
-            Funding: it.Funding,
-            Topics: [.. it.Topics ?? []],
-            Partners: [.. (it.Partners ?? []).Select(partner => new ActivityPartner(new(partner.Id), partner.Role))],
-            Location: it.Place is null ? null : Location.Elsewhere,
+            Funding: activity.Funding,
+            Topics: [.. activity.Topics ?? []],
+            Partners:
+            [
+                .. (activity.Partners ?? []).Select(partner => new ActivityPartner(new(partner.Id), partner.Role)),
+            ],
+            Location: activity.Place is null ? null : Location.Elsewhere,
             Access: OfferingAccess.SignUp
         );
     }
 
     /// <summary>From 9:00 to 16:00 on a future working day, or the known period of a past activity.</summary>
-    private ActivityTime TimeOf(DemoFile.Activity it)
+    private ActivityTime TimeOf(DemoFile.Activity activity)
     {
-        if (it.DaysAhead is not { } days)
+        if (activity.DaysAhead is not { } days)
         {
-            return new(null, null, it.Period);
+            return new(null, null, activity.Period);
         }
 
         var day = DemoDates.WorkingDay(clock.GetUtcNow(), days);

@@ -120,19 +120,19 @@ internal sealed class DemoNetwork(
         }
     }
 
-    private async Task Load(DemoFile.Organisation it, CancellationToken cancellation) =>
+    private async Task Load(DemoFile.Organisation organisation, CancellationToken cancellation) =>
         DemoSteps.Check(
             await grains
-                .Member(new(it.Id))
+                .Member(new(organisation.Id))
                 .Put(
-                    DemoSteps.CommandFor("member", it.Id),
+                    DemoSteps.CommandFor("member", organisation.Id),
                     new(
-                        it.Kind,
-                        it.Name,
+                        organisation.Kind,
+                        organisation.Name,
                         OrganisationNumber: null,
                         Municipality: null,
-                        Summary: it.Summary,
-                        RecoveryContacts: it.RecoveryContacts
+                        Summary: organisation.Summary,
+                        RecoveryContacts: organisation.RecoveryContacts
                     ),
                     cancellation
                 )

@@ -11,29 +11,40 @@ internal sealed class DemoOfferings(IGrainFactory grains)
     public Task Load(DemoFile demo, CancellationToken cancellation) =>
         Task.WhenAll((demo.Offerings ?? []).Select(it => Load(demo, it, cancellation)));
 
-    private async Task Load(DemoFile demo, DemoFile.Offering it, CancellationToken cancellation)
+    private async Task Load(DemoFile demo, DemoFile.Offering offering, CancellationToken cancellation)
     {
-        var location = it is { Town: not null, Venue: not null, Address: null } ? Location.At(new(it.Centre)) : null;
+        var location = offering is { Town: not null, Venue: not null, Address: null }
+            ? Location.At(new(offering.Centre))
+            : null;
         OfferingFacts facts = new(
-            it.Kind,
-            demo.TextsOf(it.Centre, new("nb", it.Title, it.Text), it.English),
-            [.. it.Topics ?? []],
-            [.. it.ForWhom ?? []],
+            offering.Kind,
+            demo.TextsOf(offering.Centre, new("nb", offering.Title, offering.Text), offering.English),
+            [.. offering.Topics ?? []],
+            [.. offering.ForWhom ?? []],
             [],
             null,
             WeeklyTimes.None with
             {
-                Times = [.. (it.Times ?? []).Select(time => new WeeklyTime([.. time.Days], time.Starts, time.Ends))],
+                Times =
+                [
+                    .. (offering.Times ?? []).Select(time => new WeeklyTime([.. time.Days], time.Starts, time.Ends)),
+                ],
             },
-            it.Access,
-            new(it.Town, it.Venue, it.Address, [.. it.Facilities ?? []], location),
-            it.FirstTime
+            offering.Access,
+            new(offering.Town, offering.Venue, offering.Address, [.. offering.Facilities ?? []], location),
+            offering.FirstTime
         );
-        facts = it.Tags is null ? facts : facts with { Tags = [.. it.Tags] };
+        facts = offering.Tags is null ? facts : facts with { Tags = [.. offering.Tags] };
         DemoSteps.Check(
             await grains
-                .Offering(new($"off-{Digest.Of(it.Id, 20)}"))
-                .Create(DemoSteps.CommandFor("offering", it.Id), new(it.Centre), facts, publish: true, cancellation)
+                .Offering(new($"off-{Digest.Of(offering.Id, 20)}"))
+                .Create(
+                    DemoSteps.CommandFor("offering", offering.Id),
+                    new(offering.Centre),
+                    facts,
+                    publish: true,
+                    cancellation
+                )
         );
     }
 }

@@ -82,14 +82,14 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
                 cancellation
             )
         );
-        foreach (var (i, it) in all.Index().Where(it => it.Item.Answer is not null))
+        foreach (var (i, recommendation) in all.Index().Where(it => it.Item.Answer is not null))
         {
-            DateOnly? again = it.DaysAhead is { } days ? Oslo.DayOf(clock.GetUtcNow()).AddDays(days) : null;
+            DateOnly? again = recommendation.DaysAhead is { } days ? Oslo.DayOf(clock.GetUtcNow()).AddDays(days) : null;
             DemoSteps.Check(
                 await grain.Answer(
                     DemoSteps.CommandFor("answer-recommendation", $"{report}/{i + 1}"),
                     i + 1,
-                    new(it.Answer!.Value, it.Said!, again),
+                    new(recommendation.Answer!.Value, recommendation.Said!, again),
                     false,
                     cancellation
                 )

@@ -16,10 +16,10 @@ internal static class DatabaseNames
 
         try
         {
-            NpgsqlConnectionStringBuilder it = new(settings.Database);
+            NpgsqlConnectionStringBuilder builder = new(settings.Database);
             return string.Create(
                 CultureInfo.InvariantCulture,
-                $"PostgreSQL, {it.Database ?? it.Username} on {it.Host}:{it.Port}"
+                $"PostgreSQL, {builder.Database ?? builder.Username} on {builder.Host}:{builder.Port}"
             );
         }
         catch (Exception e) when (e is ArgumentException or FormatException or KeyNotFoundException)

@@ -24,10 +24,10 @@ internal sealed partial class RepeatedErasures(IGrainFactory grains, IDatabase d
     {
         while (await Due(cancellation) is { IsEmpty: false } some)
         {
-            foreach (var it in some.Where(it => it.Kind is not (Erasure.Text or Erasure.Replaced)))
+            foreach (var erasure in some.Where(it => it.Kind is not (Erasure.Text or Erasure.Replaced)))
             {
-                await Record(it, cancellation);
-                await Done([it]);
+                await Record(erasure, cancellation);
+                await Done([erasure]);
             }
 
             foreach (var texts in some.Where(it => it.Kind == Erasure.Text).GroupBy(it => it.Owner))
@@ -83,13 +83,15 @@ internal sealed partial class RepeatedErasures(IGrainFactory grains, IDatabase d
         return RemovalRows.ListErasure(stream, step);
     }
 
-    private Task Record(Erasure it, CancellationToken cancellation) =>
-        it.Kind switch
+    private Task Record(Erasure erasure, CancellationToken cancellation) =>
+        erasure.Kind switch
         {
-            Erasure.Person => grains.Person(new(it.Id)).Erase(CommandFor(it), cancellation),
-            Erasure.Registration => grains.Activity(new(it.Owner)).EraseEntry(CommandFor(it), new(it.Id), cancellation),
-            Erasure.Picture => grains.Picture(new(it.Id)).Remove(CommandFor(it), cancellation),
-            Erasure.File => grains.File(new(it.Id)).Remove(CommandFor(it), cancellation),
+            Erasure.Person => grains.Person(new(erasure.Id)).Erase(CommandFor(erasure), cancellation),
+            Erasure.Registration => grains
+                .Activity(new(erasure.Owner))
+                .EraseEntry(CommandFor(erasure), new(erasure.Id), cancellation),
+            Erasure.Picture => grains.Picture(new(erasure.Id)).Remove(CommandFor(erasure), cancellation),
+            Erasure.File => grains.File(new(erasure.Id)).Remove(CommandFor(erasure), cancellation),
             _ => Task.CompletedTask,
         };
 
@@ -111,8 +113,8 @@ internal sealed partial class RepeatedErasures(IGrainFactory grains, IDatabase d
     private IErasesAgain GrainOf(string stream) =>
         grains.GetGrain<IErasesAgain>(GrainId.Parse(stream, CultureInfo.InvariantCulture));
 
-    private static Command CommandFor(Erasure it) =>
-        new(Caller.System, string.Create(CultureInfo.InvariantCulture, $"erased-again/{it.Number}"), "");
+    private static Command CommandFor(Erasure erasure) =>
+        new(Caller.System, string.Create(CultureInfo.InvariantCulture, $"erased-again/{erasure.Number}"), "");
 
     [LoggerMessage(
         LogLevel.Warning,

@@ -54,13 +54,13 @@ internal static class MovedValue
     public static IEnumerable<object?> Key(string text, IEnumerable<string> types) =>
         JsonSerializer
             .Deserialize<JsonElement[]>(text)!
-            .Zip(types, (it, type) => type switch
+            .Zip(types, (json, type) => type switch
                 {
-                    "bigint" or "integer" => it.GetInt64(),
-                    "boolean" => it.GetBoolean(),
-                    "bytea" => it.GetBytesFromBase64(),
-                    "timestamp with time zone" => it.GetDateTimeOffset(),
-                    _ => (object?)it.GetString(),
+                    "bigint" or "integer" => json.GetInt64(),
+                    "boolean" => json.GetBoolean(),
+                    "bytea" => json.GetBytesFromBase64(),
+                    "timestamp with time zone" => json.GetDateTimeOffset(),
+                    _ => (object?)json.GetString(),
                 });
 
     // PostgreSQL stores microseconds. Times that Orleans writes to SQLite are more precise.

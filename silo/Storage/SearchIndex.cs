@@ -142,9 +142,9 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         clause switch
         {
             Clause.Phrase => true,
-            Clause.All it => it.Of.Any(HasPhrase),
-            Clause.Any it => it.Of.Any(HasPhrase),
-            Clause.Except it => HasPhrase(it.What) || HasPhrase(it.Without),
+            Clause.All all => all.Of.Any(HasPhrase),
+            Clause.Any any => any.Of.Any(HasPhrase),
+            Clause.Except except => HasPhrase(except.What) || HasPhrase(except.Without),
             _ => false,
         };
 
@@ -152,12 +152,12 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
     private static Clause Candidates(Clause clause) =>
         clause switch
         {
-            Clause.Phrase it => new Clause.All([.. it.Terms.Select(term => new Clause.Term(term))]),
-            Clause.All it => new Clause.All([.. it.Of.Select(Candidates)]),
-            Clause.Any it => new Clause.Any([.. it.Of.Select(Candidates)]),
-            Clause.Except it => HasPhrase(it.Without)
-                ? Candidates(it.What)
-                : new Clause.Except(Candidates(it.What), it.Without),
+            Clause.Phrase phrase => new Clause.All([.. phrase.Terms.Select(term => new Clause.Term(term))]),
+            Clause.All all => new Clause.All([.. all.Of.Select(Candidates)]),
+            Clause.Any any => new Clause.Any([.. any.Of.Select(Candidates)]),
+            Clause.Except except => HasPhrase(except.Without)
+                ? Candidates(except.What)
+                : new Clause.Except(Candidates(except.What), except.Without),
             _ => clause,
         };
 
@@ -177,11 +177,11 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         return clause switch
         {
             _ when !HasPhrase(clause) => HasWords(clause),
-            Clause.Phrase it =>
-                $"({HasWords(it)} OR (octet_length(d.terms) > {AllPlaces.ToString(CultureInfo.InvariantCulture)} AND strpos(' ' || d.terms || ' ', {Value($" {string.Join(' ', it.Terms)} ")}) > 0))",
-            Clause.All it => $"({string.Join(" AND ", it.Of.Select(part => Fits(part, values)))})",
-            Clause.Any it => $"({string.Join(" OR ", it.Of.Select(part => Fits(part, values)))})",
-            Clause.Except it => $"({Fits(it.What, values)} AND NOT {Fits(it.Without, values)})",
+            Clause.Phrase phrase =>
+                $"({HasWords(phrase)} OR (octet_length(d.terms) > {AllPlaces.ToString(CultureInfo.InvariantCulture)} AND strpos(' ' || d.terms || ' ', {Value($" {string.Join(' ', phrase.Terms)} ")}) > 0))",
+            Clause.All all => $"({string.Join(" AND ", all.Of.Select(part => Fits(part, values)))})",
+            Clause.Any any => $"({string.Join(" OR ", any.Of.Select(part => Fits(part, values)))})",
+            Clause.Except except => $"({Fits(except.What, values)} AND NOT {Fits(except.Without, values)})",
             _ => throw new ArgumentOutOfRangeException(nameof(clause)),
         };
     }
@@ -197,11 +197,11 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
 
         return clause switch
         {
-            Clause.Term it => Has($"{it.Text} "),
-            Clause.Beginning it => Has(it.Text),
-            Clause.Phrase it => Has($"{string.Join(' ', it.Terms)} "),
-            Clause.All it => $"({string.Join(" AND ", it.Of.Select(part => InTerms(part, values)))})",
-            Clause.Any it => $"({string.Join(" OR ", it.Of.Select(part => InTerms(part, values)))})",
+            Clause.Term term => Has($"{term.Text} "),
+            Clause.Beginning beginning => Has(beginning.Text),
+            Clause.Phrase phrase => Has($"{string.Join(' ', phrase.Terms)} "),
+            Clause.All all => $"({string.Join(" AND ", all.Of.Select(part => InTerms(part, values)))})",
+            Clause.Any any => $"({string.Join(" OR ", any.Of.Select(part => InTerms(part, values)))})",
             _ => throw new ArgumentOutOfRangeException(nameof(clause)),
         };
     }
@@ -209,24 +209,24 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
     private static string Postgres(Clause clause) =>
         clause switch
         {
-            Clause.Term it => it.Text,
-            Clause.Beginning it => $"{it.Text}:*",
-            Clause.Phrase it => $"({string.Join(" <-> ", it.Terms)})",
-            Clause.All it => $"({string.Join(" & ", it.Of.Select(Postgres))})",
-            Clause.Any it => $"({string.Join(" | ", it.Of.Select(Postgres))})",
-            Clause.Except it => $"({Postgres(it.What)} & !{Postgres(it.Without)})",
+            Clause.Term term => term.Text,
+            Clause.Beginning beginning => $"{beginning.Text}:*",
+            Clause.Phrase phrase => $"({string.Join(" <-> ", phrase.Terms)})",
+            Clause.All all => $"({string.Join(" & ", all.Of.Select(Postgres))})",
+            Clause.Any any => $"({string.Join(" | ", any.Of.Select(Postgres))})",
+            Clause.Except except => $"({Postgres(except.What)} & !{Postgres(except.Without)})",
             _ => throw new ArgumentOutOfRangeException(nameof(clause)),
         };
 
     private static string Sqlite(Clause clause) =>
         clause switch
         {
-            Clause.Term it => $"\"{it.Text}\"",
-            Clause.Beginning it => $"\"{it.Text}\" *",
-            Clause.Phrase it => $"\"{string.Join(' ', it.Terms)}\"",
-            Clause.All it => $"({string.Join(" AND ", it.Of.Select(KeptTogether))})",
-            Clause.Any it => $"({string.Join(" OR ", it.Of.Select(Sqlite))})",
-            Clause.Except it => $"({Sqlite(it.What)} NOT {Sqlite(it.Without)})",
+            Clause.Term term => $"\"{term.Text}\"",
+            Clause.Beginning beginning => $"\"{beginning.Text}\" *",
+            Clause.Phrase phrase => $"\"{string.Join(' ', phrase.Terms)}\"",
+            Clause.All all => $"({string.Join(" AND ", all.Of.Select(KeptTogether))})",
+            Clause.Any any => $"({string.Join(" OR ", any.Of.Select(Sqlite))})",
+            Clause.Except except => $"({Sqlite(except.What)} NOT {Sqlite(except.Without)})",
             _ => throw new ArgumentOutOfRangeException(nameof(clause)),
         };
 

@@ -26,26 +26,26 @@ internal sealed class ImportedPages(
     public int Known { get; private set; }
 
     /// <summary>Returns where the content of a page is now; null if it could not be taken.</summary>
-    public async Task<string?> Take(ImportedText it, CancellationToken cancellation)
+    public async Task<string?> Take(ImportedText text, CancellationToken cancellation)
     {
-        if (it.Clean.WithDescriptions(it.Title) is not { Length: > 0 } body)
+        if (text.Clean.WithDescriptions(text.Title) is not { Length: > 0 } body)
         {
             var instead =
                 site.Owner is not { } centre ? "/nyheter"
-                : it.Text.Missing.IsEmpty ? $"/nyheter?senter={centre}"
+                : text.Text.Missing.IsEmpty ? $"/nyheter?senter={centre}"
                 : $"/sentre/{centre}";
-            left.Add(it, $"it has no text of its own; its URL leads to {instead}");
+            left.Add(text, $"it has no text of its own; its URL leads to {instead}");
             return instead;
         }
 
-        ImmutableArray<UpdateText> texts = [new(it.Language, it.Title, body)];
-        if (await IdOf(it.Item, cancellation) is not { } id)
+        ImmutableArray<UpdateText> texts = [new(text.Language, text.Title, body)];
+        if (await IdOf(text.Item, cancellation) is not { } id)
         {
-            return await Add(it, texts, cancellation);
+            return await Add(text, texts, cancellation);
         }
 
         Known++;
-        await Renew(id, it, texts, cancellation);
+        await Renew(id, text, texts, cancellation);
         return id.Path;
     }
 
@@ -55,10 +55,10 @@ internal sealed class ImportedPages(
             ? id.Path
             : null;
 
-    private async Task<string?> Add(ImportedText it, ImmutableArray<UpdateText> texts, CancellationToken cancellation)
+    private async Task<string?> Add(ImportedText text, ImmutableArray<UpdateText> texts, CancellationToken cancellation)
     {
         Refusal? refusal = null;
-        foreach (var id in PageIds.For(it.Item, site.NamingPathOf(it.Item), site.Owner, site.DigestOf(it.Item)))
+        foreach (var id in PageIds.For(text.Item, site.NamingPathOf(text.Item), site.Owner, site.DigestOf(text.Item)))
         {
             if ((await grains.Page(id).Get(cancellation)).Succeeded)
             {
@@ -67,7 +67,7 @@ internal sealed class ImportedPages(
 
             var outcome = await grains
                 .Page(id)
-                .Bring(site.CommandFor("page", it.Item) with { Expected = 0 }, site.Owner, texts, cancellation);
+                .Bring(site.CommandFor("page", text.Item) with { Expected = 0 }, site.Owner, texts, cancellation);
             if (outcome.Succeeded)
             {
                 Added++;
@@ -77,7 +77,7 @@ internal sealed class ImportedPages(
             refusal = outcome.Refusal;
         }
 
-        left.Add(it, refusal?.Detail ?? "pages with all its possible names exist");
+        left.Add(text, refusal?.Detail ?? "pages with all its possible names exist");
         return null;
     }
 
@@ -105,7 +105,7 @@ internal sealed class ImportedPages(
     /// </summary>
     private async Task Renew(
         PageId id,
-        ImportedText it,
+        ImportedText text,
         ImmutableArray<UpdateText> texts,
         CancellationToken cancellation
     )
@@ -121,7 +121,7 @@ internal sealed class ImportedPages(
             if (isOurs)
             {
                 left.Add(
-                    it,
+                    text,
                     $"an earlier import made it the page {id.Path} of the whole network; write that page anew if this is wrong"
                 );
             }
@@ -134,12 +134,12 @@ internal sealed class ImportedPages(
         {
             var command = site.CommandFor(
                 string.Create(CultureInfo.InvariantCulture, $"page-{page.Version}"),
-                it.Item
+                text.Item
             ) with
             {
                 Expected = page.Version,
             };
-            left.Check(await grains.Page(id).Bring(command, page.Centre ?? site.Owner, wanted, cancellation), it);
+            left.Check(await grains.Page(id).Bring(command, page.Centre ?? site.Owner, wanted, cancellation), text);
         }
     }
 }

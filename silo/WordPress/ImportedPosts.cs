@@ -28,45 +28,48 @@ internal sealed class ImportedPosts(
     public int Known => known;
 
     /// <summary>Returns where the content of a post is now; null if it could not be taken.</summary>
-    public async Task<string?> Take(ImportedText it, CancellationToken cancellation)
+    public async Task<string?> Take(ImportedText text, CancellationToken cancellation)
     {
-        if (site.OwnerOf(it.Item) is not { } centre)
+        if (site.OwnerOf(text.Item) is not { } centre)
         {
-            left.Add(it, "none of its categories is a centre; name the owner with --import-owner");
+            left.Add(text, "none of its categories is a centre; name the owner with --import-owner");
             return null;
         }
 
-        var (tags, others) = site.TagsOf(it.Item);
+        var (tags, others) = site.TagsOf(text.Item);
         if (others.Length > 0)
         {
-            left.Add(it, $"these tags are too long or too many: {string.Join(", ", others)}");
+            left.Add(text, $"these tags are too long or too many: {string.Join(", ", others)}");
         }
 
-        var id = await IdOf(it.Item, cancellation);
-        OriginalPost original = new(id, it.Item.Link, it.Title, it.Item.Published)
+        var id = await IdOf(text.Item, cancellation);
+        OriginalPost original = new(id, text.Item.Link, text.Title, text.Item.Published)
         {
-            Texts = [new(it.Language, it.Title, it.Clean.Markdown)],
+            Texts = [new(text.Language, text.Title, text.Clean.Markdown)],
         };
         var kept = await grains.Intake(centre).ReconcileExport(original, cancellation);
         var updates = await written.UpdatesOf(centre, id, cancellation);
         var update = updates.LastOrDefault();
         if (update is null && await written.IsLostAndRemoved(original, cancellation))
         {
-            left.Add(it, "it was withdrawn or erased here after the backup that was restored");
+            left.Add(text, "it was withdrawn or erased here after the backup that was restored");
             return null;
         }
 
-        var wrong = await wrongPictures.Find(it, updates.FirstOrDefault(), cancellation);
+        var wrong = await wrongPictures.Find(text, updates.FirstOrDefault(), cancellation);
         var isOurs = update is null || update.History.AcceptsExport;
         if (kept != id && !isOurs)
         {
-            left.Add(it, $"it was written, changed or removed here, and its URL leads to that update: {PathOf(kept)}");
+            left.Add(
+                text,
+                $"it was written, changed or removed here, and its URL leads to that update: {PathOf(kept)}"
+            );
             return PathOf(kept);
         }
 
         var takesLead = update?.Writer != PostWriter.Mirror;
         var (gallery, figures) = await pictures.Take(
-            it,
+            text,
             centre,
             site,
             uploads,
@@ -75,8 +78,8 @@ internal sealed class ImportedPosts(
             takesLead,
             cancellation
         );
-        var files = await documents.Take(it, centre, site, uploads, left, mayStore: isOurs, cancellation);
-        if (it.Item.Upload is not null && files.IsEmpty)
+        var files = await documents.Take(text, centre, site, uploads, left, mayStore: isOurs, cancellation);
+        if (text.Item.Upload is not null && files.IsEmpty)
         {
             return null;
         }
@@ -85,31 +88,31 @@ internal sealed class ImportedPosts(
             gallery.Count > 0
                 ? gallery
                 : [.. (update?.View.Content.Pictures ?? []).ExceptBy(wrong, picture => picture.Id)];
-        var body = gallery.Count == 0 ? it.Clean.WithDescriptions(it.Title) : it.Without(figures);
-        var content = new UpdateContent([new(it.Language, it.Title, body)], [], tags, [])
+        var body = gallery.Count == 0 ? text.Clean.WithDescriptions(text.Title) : text.Without(figures);
+        var content = new UpdateContent([new(text.Language, text.Title, body)], [], tags, [])
         {
             Files = files,
         }.WithPictures(gallery);
         if (update is not null)
         {
-            Interlocked.Add(ref known, it.Item.Upload is null ? 1 : 0);
-            return isOurs && !await Renew(update.View, it, content, cancellation) ? null : PathOf(kept);
+            Interlocked.Add(ref known, text.Item.Upload is null ? 1 : 0);
+            return isOurs && !await Renew(update.View, text, content, cancellation) ? null : PathOf(kept);
         }
 
-        UpdateDraft draft = new(centre, content, [], it.Item.Published)
+        UpdateDraft draft = new(centre, content, [], text.Item.Published)
         {
             Files = [.. content.Files.Select(file => file.Id)],
         };
         if (
-            !left.Check(await grains.Update(id).Draft(site.CommandFor("draft", it.Item), draft, cancellation), it)
-            || !left.Check(await grains.Update(id).Publish(site.CommandFor("publish", it.Item), cancellation), it)
+            !left.Check(await grains.Update(id).Draft(site.CommandFor("draft", text.Item), draft, cancellation), text)
+            || !left.Check(await grains.Update(id).Publish(site.CommandFor("publish", text.Item), cancellation), text)
         )
         {
             return null;
         }
 
         await grains.Intake(centre).ReconcileExport(original, cancellation);
-        Interlocked.Add(ref added, it.Item.Upload is null ? 1 : 0);
+        Interlocked.Add(ref added, text.Item.Upload is null ? 1 : 0);
         return PathOf(id);
     }
 
@@ -130,12 +133,15 @@ internal sealed class ImportedPosts(
     /// <summary>Brings along what the update lacks of the post, and publishes a draft.</summary>
     private async Task<bool> Renew(
         UpdateView update,
-        ImportedText it,
+        ImportedText text,
         UpdateContent content,
         CancellationToken cancellation
     )
     {
-        var command = site.CommandFor(string.Create(CultureInfo.InvariantCulture, $"revise-{update.Version}"), it.Item);
+        var command = site.CommandFor(
+            string.Create(CultureInfo.InvariantCulture, $"revise-{update.Version}"),
+            text.Item
+        );
         UpdateChange change = new(content.Texts, Topics: null, content.Tags, Networks: null, Invite: null)
         {
             Kind = UpdateChangeKind.Automatic,
@@ -143,7 +149,7 @@ internal sealed class ImportedPosts(
             Files = [.. content.Files.Select(file => file.Id)],
             Then = Publication.Now,
         };
-        return left.Check(await grains.Update(update.Id).FollowExport(command, change, cancellation), it);
+        return left.Check(await grains.Update(update.Id).FollowExport(command, change, cancellation), text);
     }
 
     /// <summary>The id of a post here: as release 0.3.0 derived it, if that has imported this post.</summary>

@@ -127,18 +127,18 @@ internal sealed partial record WordPressExport(
             Terms:
             [
                 .. item.Elements("category")
-                    .Select(it => new WordPressTerm(
-                        (string?)it.Attribute("domain") ?? "",
-                        (string?)it.Attribute("nicename") ?? "",
-                        it.Value.Trim()
+                    .Select(element => new WordPressTerm(
+                        (string?)element.Attribute("domain") ?? "",
+                        (string?)element.Attribute("nicename") ?? "",
+                        element.Value.Trim()
                     )),
             ],
             HasPassword: !string.IsNullOrEmpty(Own(item, "post_password")),
             Comments: item.Elements()
-                .Count(it =>
-                    IsOwn(it, "comment")
-                    && Own(it, "comment_approved") == "1"
-                    && Own(it, "comment_type") is null or "" or "comment"
+                .Count(element =>
+                    IsOwn(element, "comment")
+                    && Own(element, "comment_approved") == "1"
+                    && Own(element, "comment_type") is null or "" or "comment"
                 ),
             LeadPicture: Number(meta["_thumbnail_id"].FirstOrDefault()),
             Upload: Own(item, "attachment_url") is { Length: > 0 } address

@@ -126,8 +126,8 @@ internal sealed class WordPressImport(
 
         async Task Take(WordPressItem item, CancellationToken token)
         {
-            var it = ImportedText.Of(item, site, blocks);
-            if (ReasonAgainst(it, site) is { } reason)
+            var text = ImportedText.Of(item, site, blocks);
+            if (ReasonAgainst(text, site) is { } reason)
             {
                 var copy = item.Type switch
                 {
@@ -137,20 +137,20 @@ internal sealed class WordPressImport(
                 };
                 if (copy is null)
                 {
-                    left.Add(it, reason);
+                    left.Add(text, reason);
                 }
                 else
                 {
-                    left.AddPublic(item.Type, item.Id, it.Title, reason, copy);
+                    left.AddPublic(item.Type, item.Id, text.Title, reason, copy);
                 }
             }
-            else if (await (item.Type == "page" ? pages.Take(it, token) : posts.Take(it, token)) is { } there)
+            else if (await (item.Type == "page" ? pages.Take(text, token) : posts.Take(text, token)) is { } there)
             {
                 await redirects.Lead(item, there, token);
-                left.AddPartsOf(it, uploads);
+                left.AddPartsOf(text, uploads);
                 if (item.Type == "page")
                 {
-                    ofPages.AddRange(left.AddUploadsOf(it, uploads));
+                    ofPages.AddRange(left.AddUploadsOf(text, uploads));
                 }
             }
         }
@@ -183,19 +183,19 @@ internal sealed class WordPressImport(
     }
 
     /// <summary>Why an item stays behind; null for public posts and pages.</summary>
-    private static string? ReasonAgainst(ImportedText it, ImportedSite site) =>
-        it.Item switch
+    private static string? ReasonAgainst(ImportedText text, ImportedSite site) =>
+        text.Item switch
         {
-            { Upload: not null } => it.Text.Restriction,
+            { Upload: not null } => text.Text.Restriction,
             { HasPassword: true } => "it has a password",
             { Status: null } => "the file does not say whether it was public",
-            { Status: not "publish" } => $"it was not public ({it.Item.Status})",
+            { Status: not "publish" } => $"it was not public ({text.Item.Status})",
             { Type: not ("post" or "page") } => "it is neither a post nor a page",
             { Restriction: { } field } => $"not everybody may have seen it ({field})",
-            _ when it.Item.Terms.FirstOrDefault(term => site.Export.Restricted.Contains(term.Slug)) is { } term =>
+            _ when text.Item.Terms.FirstOrDefault(term => site.Export.Restricted.Contains(term.Slug)) is { } term =>
                 $"not everybody may have seen what is in '{term.Name}'",
             _ when site.Guard is { } plugin => $"{plugin} decided who saw it, and the export does not say who",
-            _ => it.Text.Restriction ?? Restriction.In(it.Item.Excerpt),
+            _ => text.Text.Restriction ?? Restriction.In(text.Item.Excerpt),
         };
 }
 

@@ -52,8 +52,8 @@ internal sealed partial record WordPressText(
         depth == DeepestBlock
             ? text
             : Reused()
-                .Replace(text, it =>
-                    long.Parse(it.Groups[1].ValueSpan, CultureInfo.InvariantCulture) is var id
+                .Replace(text, match =>
+                    long.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture) is var id
                     && reused(id) is { } block
                         ? WithReused(block.ReplaceLineEndings("\n"), reused, depth + 1)
                         : ""

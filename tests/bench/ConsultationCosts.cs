@@ -86,10 +86,10 @@ internal sealed class ConsultationCosts(Costing costing, string body)
             .. json
                 .RootElement.GetProperty("sections")
                 .EnumerateArray()
-                .Select(it => new
+                .Select(element => new
                 {
-                    section = it.GetProperty("number").GetInt32(),
-                    hash = it.GetProperty("hash").GetString(),
+                    section = element.GetProperty("number").GetInt32(),
+                    hash = element.GetProperty("hash").GetString(),
                 }),
         ];
     }

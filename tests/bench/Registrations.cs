@@ -164,14 +164,14 @@ internal static class Registrations
     {
         var ended = answers.OrderBy(it => it.Ended).ToArray();
         var (newest, next, wrong) = (0L, 0, 0);
-        foreach (var it in answers.OrderBy(it => it.Began))
+        foreach (var asked in answers.OrderBy(it => it.Began))
         {
-            for (; next < ended.Length && ended[next].Ended < it.Began; next++)
+            for (; next < ended.Length && ended[next].Ended < asked.Began; next++)
             {
                 newest = Math.Max(newest, ended[next].View.Version);
             }
 
-            wrong += it.View.Version < newest ? 1 : 0;
+            wrong += asked.View.Version < newest ? 1 : 0;
         }
 
         return wrong;

@@ -26,17 +26,17 @@ internal static class TakingPart
             };
 
         /// <summary>When it is, with all its days; null if only a period is known.</summary>
-        public string? TimesOf(ActivityView it, DateTimeOffset now) =>
-            it is { Starts: { } starts, Ends: { } ends }
-                ? words.Meetings(it, now) ?? NorwegianDates.Span(starts, ends, words, now)
+        public string? TimesOf(ActivityView activity, DateTimeOffset now) =>
+            activity is { Starts: { } starts, Ends: { } ends }
+                ? words.Meetings(activity, now) ?? NorwegianDates.Span(starts, ends, words, now)
                 : null;
 
         /// <summary>
         /// When a course meets that has days without it in between, e.g. "8 ganger, tirsdag 7. september kl. 18–20 til 26. oktober"; null for others.
         /// </summary>
-        private string? Meetings(ActivityView it, DateTimeOffset now)
+        private string? Meetings(ActivityView activity, DateTimeOffset now)
         {
-            var days = it.CourseDays;
+            var days = activity.CourseDays;
             if (
                 days.Zip(days.Skip(1))
                     .All(pair => Nights(pair.First.Ends - ActivityView.Night, pair.Second.Starts) <= 1)
@@ -54,16 +54,21 @@ internal static class TakingPart
         }
 
         /// <summary>Says that it was moved, until it begins; null for others.</summary>
-        public string? Moved(ActivityView it, DateTimeOffset now) =>
-            it is { MovedFrom: { } was, State: ActivityState.Confirmed or ActivityState.Open or ActivityState.Full }
-            && it.Starts > now
+        public string? Moved(ActivityView activity, DateTimeOffset now) =>
+            activity
+                is { MovedFrom: { } was, State: ActivityState.Confirmed or ActivityState.Open or ActivityState.Full }
+            && activity.Starts > now
                 ? $"{words["Flyttet fra", "Flytta frå", "Moved from"]} {NorwegianDates.DayAndTime(was, words, now)}."
                 : null;
 
         /// <summary>How many seats are left, e.g. "4 plasser igjen"; null if there is no limit.</summary>
-        public string? SeatsLeft(ActivityView it) =>
-            it.Profile.SignUpUrl is not null || it.Pools.IsEmpty || it.Pools.Any(pool => pool.Capacity is null) ? null
-            : it.Pools.Sum(FreeIn) is var left && left == 1 ? words["1 plass igjen", "1 plass igjen", "1 seat left"]
+        public string? SeatsLeft(ActivityView activity) =>
+            activity.Profile.SignUpUrl is not null
+            || activity.Pools.IsEmpty
+            || activity.Pools.Any(pool => pool.Capacity is null)
+                ? null
+            : activity.Pools.Sum(FreeIn) is var left && left == 1
+                ? words["1 plass igjen", "1 plass igjen", "1 seat left"]
             : $"{left} {words["plasser igjen", "plassar igjen", "seats left"]}";
     }
 
@@ -74,22 +79,22 @@ internal static class TakingPart
     /// <summary>
     /// Where to go, e.g. "Sagatun Recovery, Hamar" if people know the town only. On the centre's own page its name and town would say nothing.
     /// </summary>
-    public static string? PlaceOf(ActivityView it, SiteContext at, OrganisationId? here = null)
+    public static string? PlaceOf(ActivityView activity, SiteContext at, OrganisationId? here = null)
     {
-        if (it.Profile.Location is { } location)
+        if (activity.Profile.Location is { } location)
         {
             return location.Centre is { } house && house != here
-                ? at.InHouse(house, it.Profile.Place)
-                : it.Profile.Place;
+                ? at.InHouse(house, activity.Profile.Place)
+                : activity.Profile.Place;
         }
 
-        var town = at.Centres.FirstOrDefault(centre => centre.Id == it.Owner)?.Profile.Place;
-        var place = it.Profile.Place ?? town;
+        var town = at.Centres.FirstOrDefault(centre => centre.Id == activity.Owner)?.Profile.Place;
+        var place = activity.Profile.Place ?? town;
         return !string.Equals(place, town, StringComparison.OrdinalIgnoreCase) ? place
-            : it.Owner == here ? null
-            : place is null || at.NameOf(it.Owner).Contains(place, StringComparison.OrdinalIgnoreCase)
-                ? at.NameOf(it.Owner)
-            : $"{at.NameOf(it.Owner)}, {place}";
+            : activity.Owner == here ? null
+            : place is null || at.NameOf(activity.Owner).Contains(place, StringComparison.OrdinalIgnoreCase)
+                ? at.NameOf(activity.Owner)
+            : $"{at.NameOf(activity.Owner)}, {place}";
     }
 
     /// <summary>A centre's name with a room and its town, e.g. "Sagatun Recovery, Storstua, Hamar".</summary>

@@ -8,12 +8,12 @@ namespace NetworkBackend.Web.Centres;
 /// <summary>A centre for search engines, as schema.org describes places with opening hours.</summary>
 internal static class CentreData
 {
-    public static string Of(ShownCentre it, SiteContext at)
+    public static string Of(ShownCentre centre, SiteContext at)
     {
-        var (profile, door) = (it.Centre.Profile, it.Doors.Door);
+        var (profile, door) = (centre.Centre.Profile, centre.Doors.Door);
 
         // A day without hours would mean that it is closed, so those of which nobody knows are left out.
-        var known = it.Doors.Days.Where(day => !day.IsUncertain).SelectMany(HoursOf).ToArray();
+        var known = centre.Doors.Days.Where(day => !day.IsUncertain).SelectMany(HoursOf).ToArray();
         return JsonSerializer.Serialize(
             Known(
                 new()
@@ -22,10 +22,10 @@ internal static class CentreData
                     ["@type"] = "LocalBusiness",
                     ["name"] = profile.Name,
                     ["description"] = profile.Summary,
-                    ["url"] = $"{at.Host}{at.Links.Of(it.Centre.Id)}",
+                    ["url"] = $"{at.Host}{at.Links.Of(centre.Centre.Id)}",
                     ["image"] =
                         at.Host
-                        + (it.Picture is { } picture ? PictureUrls.Of(picture) : SiteFiles.AddressOf("share.jpg")),
+                        + (centre.Picture is { } picture ? PictureUrls.Of(picture) : SiteFiles.AddressOf("share.jpg")),
                     ["telephone"] = door.Telephone ?? profile.Contact?.Telephone,
                     ["email"] = profile.Contact?.Email,
                     ["address"] = Known(

@@ -126,10 +126,10 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
     ) =>
         [
             .. await Task.WhenAll(
-                consultations.Select(async it => new SignedConsultation(
-                    it,
-                    it.Response == ResponseState.Submitted
-                        ? (await grains.Consultation(it.Id).Submission(Caller.Public, cancellation)).Value
+                consultations.Select(async consultation => new SignedConsultation(
+                    consultation,
+                    consultation.Response == ResponseState.Submitted
+                        ? (await grains.Consultation(consultation.Id).Submission(Caller.Public, cancellation)).Value
                         : null
                 ))
             ),
@@ -163,8 +163,8 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
             )
             {
                 InShort =
-                    whole is not null && Summary().Match(whole) is { Success: true } it
-                        ? HtmlSanitizer.OfMarkdown(it.Groups[1].Value)
+                    whole is not null && Summary().Match(whole) is { Success: true } match
+                        ? HtmlSanitizer.OfMarkdown(match.Groups[1].Value)
                         : null,
             }
         );

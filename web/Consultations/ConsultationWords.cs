@@ -61,24 +61,24 @@ internal static class ConsultationWords
             : words.Signed(Signatures(sent));
 
         /// <summary>Where the response stands, in one line.</summary>
-        public string Briefly(SignedConsultation it, SiteContext at) => it switch
+        public string Briefly(SignedConsultation consultation, SiteContext at) => consultation switch
         {
-            { Consultation.Profile.Kind: not JointTextKind.Response, Submission: null } => words.DatesOf(it.Consultation, at),
+            { Consultation.Profile.Kind: not JointTextKind.Response, Submission: null } => words.DatesOf(consultation.Consultation, at),
             { Consultation.Profile.Kind: not JointTextKind.Response, Submission: { } agreed } =>
-                $"{words.Signed(agreed, at)}. {words.DatesOf(it.Consultation, at)}",
+                $"{words.Signed(agreed, at)}. {words.DatesOf(consultation.Consultation, at)}",
             { Submission: { IsUnsent: true } made } => $"{words.Signed(made, at)}. {words.IsReady}",
             { Submission: { } sent } => $"{words.Signed(sent, at)}. {words.AnsweredAt} {NorwegianDates.Day(sent.SentAt, words, at.Now)}",
-            _ => words.WhereItStands(it.Consultation, at),
+            _ => words.WhereItStands(consultation.Consultation, at),
         };
 
         /// <summary>Where a response stands that has not been sent.</summary>
-        public string WhereItStands(ConsultationView it, SiteContext at) => it switch
+        public string WhereItStands(ConsultationView consultation, SiteContext at) => consultation switch
         {
             { Profile.IsCancelled: true } => words.HearingIsCancelled,
             { State: ConsultationState.Closed } => words.NotAnswered,
             { Response: ResponseState.Drafting or ResponseState.Frozen or ResponseState.Signing or ResponseState.Ready } =>
-                $"{words["Vi skriver på svaret nå.", "Vi skriv på svaret no.", "We are writing the response now."]} {words.Deadline} {NorwegianDates.Deadline(it.Deadline, words, at.Now)}",
-            _ => $"{words.NotYetAnswered}. {words.Deadline} {NorwegianDates.Deadline(it.Deadline, words, at.Now)}",
+                $"{words["Vi skriver på svaret nå.", "Vi skriv på svaret no.", "We are writing the response now."]} {words.Deadline} {NorwegianDates.Deadline(consultation.Deadline, words, at.Now)}",
+            _ => $"{words.NotYetAnswered}. {words.Deadline} {NorwegianDates.Deadline(consultation.Deadline, words, at.Now)}",
         };
 
         public string Of(Verdict verdict, bool exceptsSections, bool leadFinishes) => verdict switch
@@ -103,7 +103,7 @@ internal static class ConsultationWords
         };
 
         /// <summary>Returns the display name of the state of a consultation's response.</summary>
-        public string StateOf(ConsultationView it) => it switch
+        public string StateOf(ConsultationView consultation) => consultation switch
         {
             { Response: ResponseState.Submitted } => words["Besvart", "Svara på", "Responded"],
             { State: ConsultationState.Closed } => words.NotAnswered,

@@ -76,42 +76,53 @@ internal sealed class DeskPages(
             ? at.Address
             : $"{DeskLinks.Choice}/{at.Organisation}".TrimEnd('/');
 
-    private async Task<DeskResponse> Admit(DeskPage page, DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Admit(DeskPage page, DeskRequest request, CancellationToken cancellation)
     {
-        var context = it.At with
+        var context = request.At with
         {
-            WorksForSeveral = it.Sessions.Count > 1,
+            WorksForSeveral = request.Sessions.Count > 1,
             Grains = grains,
-            Address = AddressOf(page, it.At),
+            Address = AddressOf(page, request.At),
             ForgetsForm = page.HasPersonalData,
         };
-        it = it with { At = context };
+        request = request with { At = context };
         var may =
             page.Least == Role.None
             || (
-                it.At.Organisation is { } organisation
-                    ? it.By.IsOperator || (it.By.Organisation == organisation && it.By.Role >= page.Least)
-                    : it.By.Role >= page.Least
+                request.At.Organisation is { } organisation
+                    ? request.By.IsOperator
+                        || (request.By.Organisation == organisation && request.By.Role >= page.Least)
+                    : request.By.Role >= page.Least
             );
-        if (may && (it.At.Organisation is { } named ? it.At.Site.Names.ContainsKey(named) : !page.IsOfAnOrganisation))
+        if (
+            may
+            && (
+                request.At.Organisation is { } named
+                    ? request.At.Site.Names.ContainsKey(named)
+                    : !page.IsOfAnOrganisation
+            )
+        )
         {
             // Only staff have editors, and converting their texts is much work.
-            if ((page.Least == Role.None ? it.Form : EditedTexts.Applied(it.Form)) is not { } form)
+            if ((page.Least == Role.None ? request.Form : EditedTexts.Applied(request.Form)) is not { } form)
             {
-                return await NotSaved(it.With(it.At.Words.TooLong(new(EditedTexts.Limit))), cancellation);
+                return await NotSaved(request.With(request.At.Words.TooLong(new(EditedTexts.Limit))), cancellation);
             }
 
-            it = it with { At = it.At with { Form = form } };
-            if (await HasProvenIdentity(page, it.By, cancellation))
+            request = request with { At = request.At with { Form = form } };
+            if (await HasProvenIdentity(page, request.By, cancellation))
             {
-                return await Do(page, it, cancellation);
+                return await Do(page, request, cancellation);
             }
 
-            await unsaved.Keep(it, cancellation);
-            return await signIn.Confirm(page, it, cancellation) with { Status = StatusCodes.Status401Unauthorized };
+            await unsaved.Keep(request, cancellation);
+            return await signIn.Confirm(page, request, cancellation) with
+            {
+                Status = StatusCodes.Status401Unauthorized,
+            };
         }
 
-        return await Refuse(page, it);
+        return await Refuse(page, request);
     }
 
     private async Task<bool> HasProvenIdentity(DeskPage page, Caller by, CancellationToken cancellation)

@@ -53,11 +53,11 @@ internal sealed record EventData(
                     ({ } room, { } link) => new[] { room, link },
                     var (room, link) => room ?? link,
                 },
-                ["organizer"] = Organisers.Select(it => new Dictionary<string, string>
+                ["organizer"] = Organisers.Select(id => new Dictionary<string, string>
                 {
                     ["@type"] = "Organization",
-                    ["name"] = at.NameOf(it),
-                    ["url"] = $"{at.Host}{at.PageOf(it)}",
+                    ["name"] = at.NameOf(id),
+                    ["url"] = $"{at.Host}{at.PageOf(id)}",
                 }),
             }
                 .Where(it => it.Value is not null)

@@ -32,9 +32,12 @@ public static partial class PageFrame
         StringBuilder html = new(
             $"<aside class=\"help-bar\" aria-label=\"{words.HelpNow}\"><div class=\"wrap\"><b>{words.HelpNow}</b>\n"
         );
-        foreach (var it in HelpNumbers.In(words.Language))
+        foreach (var number in HelpNumbers.In(words.Language))
         {
-            html.Append(CultureInfo.InvariantCulture, $"<a href=\"{it.Link}\"><b>{it.Number}</b> {it.Briefly}</a>\n");
+            html.Append(
+                CultureInfo.InvariantCulture,
+                $"<a href=\"{number.Link}\"><b>{number.Number}</b> {number.Briefly}</a>\n"
+            );
         }
 
         return html.Append("</div></aside>\n").ToString();
@@ -80,11 +83,11 @@ public static partial class PageFrame
         StringBuilder html = new(
             $"<footer class=\"footer\"><div class=\"wrap\">\n<h2>{words.NeedHelpNow}</h2>\n<ul class=\"numbers\">\n"
         );
-        foreach (var it in HelpNumbers.In(words.Language))
+        foreach (var number in HelpNumbers.In(words.Language))
         {
             html.Append(
                 CultureInfo.InvariantCulture,
-                $"<li><a href=\"{it.Link}\">{it.Number}</a><p class=\"small\">{it.Sentence}</p></li>\n"
+                $"<li><a href=\"{number.Link}\">{number.Number}</a><p class=\"small\">{number.Sentence}</p></li>\n"
             );
         }
 

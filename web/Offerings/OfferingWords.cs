@@ -91,12 +91,12 @@ internal static class OfferingWords
         public string RingBefore => words["Ring først", "Ring først", "Ring first"];
 
         /// <summary>Says how people come, e.g. "Ring først".</summary>
-        public string HowToCome(OfferingView it, DateOnly today) => it switch
+        public string HowToCome(OfferingView offering, DateOnly today) => offering switch
         {
             { State: OfferingState.Paused } => words.TakesABreak,
             { IsHouseDeclined: true } => words.RingBefore,
-            _ when it.IsUncheckedFor(OfferingView.DaysUntilDoubt, today) => words.RingBefore,
-            _ => words.Of(it.Way) ?? words.RingBefore,
+            _ when offering.IsUncheckedFor(OfferingView.DaysUntilDoubt, today) => words.RingBefore,
+            _ => words.Of(offering.Way) ?? words.RingBefore,
         };
 
         /// <summary>Says whom something is for, e.g. "For pårørende og unge"; null if it is for everybody.</summary>

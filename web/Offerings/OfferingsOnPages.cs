@@ -12,11 +12,12 @@ namespace NetworkBackend.Web.Offerings;
 internal static class OfferingsOnPages
 {
     /// <summary>The path of its page. It names the centre, not the topic, because others may see it in the browser's history.</summary>
-    public static string AddressOf(this SiteContext at, OfferingView it) => at.Links.Of(it.Id, at.NameOf(it.Owner));
+    public static string AddressOf(this SiteContext at, OfferingView offering) =>
+        at.Links.Of(offering.Id, at.NameOf(offering.Owner));
 
     /// <summary>The text in the language of the page, else a Norwegian one. If all were erased, its title says what it is.</summary>
-    public static UpdateText TextIn(this OfferingView it, SiteWords words) =>
-        it.Facts.Texts.TextIn(words) ?? new(words.Language, words.Of(it.Facts.Kind), "");
+    public static UpdateText TextIn(this OfferingView offering, SiteWords words) =>
+        offering.Facts.Texts.TextIn(words) ?? new(words.Language, words.Of(offering.Facts.Kind), "");
 
     public static UpdateText? TextIn(this ImmutableArray<UpdateText> texts, SiteWords words) =>
         texts.FirstOrDefault(it => it.Language == words.Language)
@@ -27,25 +28,25 @@ internal static class OfferingsOnPages
     /// Where to go in one line: the centre and the town, or the house if it is in another town than the centre. On the centre's own page its name would say
     /// nothing.
     /// </summary>
-    public static string? WhereIn(this OfferingView it, SiteContext at, OrganisationId? here = null)
+    public static string? WhereIn(this OfferingView offering, SiteContext at, OrganisationId? here = null)
     {
-        var (centre, place) = (at.NameOf(it.Owner), it.Facts.Place);
+        var (centre, place) = (at.NameOf(offering.Owner), offering.Facts.Place);
         if (place.Town is not { } town)
         {
             var way = place.Venue ?? at.Words.OnlineOrByTelephone;
-            return it.Owner == here ? way : $"{centre}, {way}";
+            return offering.Owner == here ? way : $"{centre}, {way}";
         }
 
-        if (place.Location?.Centre is { } host && host != it.Owner)
+        if (place.Location?.Centre is { } host && host != offering.Owner)
         {
             return at.InHouse(host, place.Venue);
         }
 
         var isAtHome = town.Equals(
-            at.Centres.FirstOrDefault(other => other.Id == it.Owner)?.Profile.Place,
+            at.Centres.FirstOrDefault(other => other.Id == offering.Owner)?.Profile.Place,
             StringComparison.OrdinalIgnoreCase
         );
-        return it.Owner == here
+        return offering.Owner == here
                 ? (
                     isAtHome ? place.Venue
                     : place.Venue is { } house ? $"{house}, {town}"

@@ -85,9 +85,9 @@ internal sealed partial class SitemapPages(IGrainFactory grains, IServiceProvide
             pages.AddRange(
                 entries
                     .Where(it => it.Place >= first)
-                    .Select(it => new SitemapEntry(
-                        at.Links.Of(it.Update, Languages.Choose(it.Texts, at.Words.Language)!.Title),
-                        it.Revised ?? it.Published
+                    .Select(entry => new SitemapEntry(
+                        at.Links.Of(entry.Update, Languages.Choose(entry.Texts, at.Words.Language)!.Title),
+                        entry.Revised ?? entry.Published
                     ))
             );
             before = entries.Length < Batch ? first : entries[^1].Place;

@@ -134,10 +134,10 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
         [
             new(words.AllNews, at.Links.News, feed == FeedId.All),
             new(words.JointNews, $"{at.Links.News}?felles=ja", feed == FeedId.Joint),
-            .. RecoveryTopic.All.Select(it => new ListChoice(
-                NorwegianDates.Capital(it.Labels[words.Language]),
-                $"{at.Links.News}?tema={it.Key}",
-                feed == FeedId.OfTopic(it.Key)
+            .. RecoveryTopic.All.Select(topic => new ListChoice(
+                NorwegianDates.Capital(topic.Labels[words.Language]),
+                $"{at.Links.News}?tema={topic.Key}",
+                feed == FeedId.OfTopic(topic.Key)
             )),
         ];
         return await renderer.Render<NewsPage>(

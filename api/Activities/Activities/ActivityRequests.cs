@@ -21,7 +21,7 @@ internal sealed record PartnerRecord
 
     public ActivityPartner ToPartner() => new(Id, Role);
 
-    public static PartnerRecord From(ActivityPartner it) => new() { Id = it.Id, Role = it.Role };
+    public static PartnerRecord From(ActivityPartner partner) => new() { Id = partner.Id, Role = partner.Role };
 }
 
 /// <summary>A speaker, described by role and organisation, never by name.</summary>
@@ -34,7 +34,8 @@ internal sealed record SpeakerRecord
 
     public ProgrammeSpeaker ToSpeaker() => new(Role, Organisation);
 
-    public static SpeakerRecord From(ProgrammeSpeaker it) => new() { Role = it.Role, Organisation = it.Organisation };
+    public static SpeakerRecord From(ProgrammeSpeaker speaker) =>
+        new() { Role = speaker.Role, Organisation = speaker.Organisation };
 }
 
 /// <summary>A session of the programme.</summary>
@@ -85,7 +86,7 @@ internal sealed record ShareRecord
 
     public SeatShare ToShare() => new(Centre, Seats);
 
-    public static ShareRecord From(SeatShare it) => new() { Centre = it.Centre, Seats = it.Seats };
+    public static ShareRecord From(SeatShare share) => new() { Centre = share.Centre, Seats = share.Seats };
 }
 
 /// <summary>The seats for one mode of attendance.</summary>
@@ -146,14 +147,14 @@ internal sealed record SeatRulesRecord
 
     public SeatRules ToRules() => new(LargestParty, OfferHours, MostPasses, ChoiceDays, RetentionDays);
 
-    public static SeatRulesRecord From(SeatRules it) =>
+    public static SeatRulesRecord From(SeatRules rules) =>
         new()
         {
-            LargestParty = it.LargestParty,
-            OfferHours = it.OfferHours,
-            MostPasses = it.MostPasses,
-            ChoiceDays = it.ChoiceDays,
-            RetentionDays = it.RetentionDays,
+            LargestParty = rules.LargestParty,
+            OfferHours = rules.OfferHours,
+            MostPasses = rules.MostPasses,
+            ChoiceDays = rules.ChoiceDays,
+            RetentionDays = rules.RetentionDays,
         };
 }
 

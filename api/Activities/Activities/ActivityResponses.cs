@@ -27,8 +27,15 @@ internal sealed record SessionResponse(
     ImmutableArray<SpeakerRecord> Speakers
 )
 {
-    public static SessionResponse From(ShownSession it) =>
-        new(it.Starts, it.Ends, it.Title, it.Track, it.Room, [.. it.Speakers.Select(SpeakerRecord.From)]);
+    public static SessionResponse From(ShownSession session) =>
+        new(
+            session.Starts,
+            session.Ends,
+            session.Title,
+            session.Track,
+            session.Room,
+            [.. session.Speakers.Select(SpeakerRecord.From)]
+        );
 }
 
 /// <summary>The seats for one mode of attendance.</summary>
@@ -48,8 +55,15 @@ internal sealed record PoolResponse(
 )
 {
     public static PoolResponse? From(ImmutableArray<PoolView> pools, AttendanceMode mode) =>
-        pools.FirstOrDefault(it => it.Mode == mode) is { } it
-            ? new(it.Capacity, it.Taken, it.Offered, it.Waiting, it.Attended, [.. it.Shares.Select(ShareRecord.From)])
+        pools.FirstOrDefault(it => it.Mode == mode) is { } pool
+            ? new(
+                pool.Capacity,
+                pool.Taken,
+                pool.Offered,
+                pool.Waiting,
+                pool.Attended,
+                [.. pool.Shares.Select(ShareRecord.From)]
+            )
             : null;
 }
 
@@ -144,62 +158,67 @@ internal sealed partial record ActivityResponse(
     public EntityTag Tag { get; private init; }
 
     /// <summary>The ETag includes the number of seats, because registrations change the response but not the revision.</summary>
-    public static ActivityResponse From(ActivityView it) =>
+    public static ActivityResponse From(ActivityView activity) =>
         new ActivityResponse(
-            Id: it.Id,
-            State: it.State,
-            Owner: it.Owner,
-            Kind: it.Profile.Kind,
-            Title: it.Profile.Title,
-            Language: it.Profile.Language,
-            Summary: it.Profile.Summary,
-            Series: it.Profile.Series,
-            Network: it.Profile.Network,
-            Format: it.Format,
-            Starts: it.Starts,
-            Ends: it.Ends,
-            Period: it.Period,
-            Place: it.Profile.Place,
-            Url: it.Profile.Url,
-            Funding: it.Profile.Funding,
-            Topics: it.Profile.Topics,
-            Partners: [.. (it.IsFull ? it.Profile.Partners : it.ShownPartners()).Select(PartnerRecord.From)],
-            Programme: [.. it.Programme.Select(SessionResponse.From)],
+            Id: activity.Id,
+            State: activity.State,
+            Owner: activity.Owner,
+            Kind: activity.Profile.Kind,
+            Title: activity.Profile.Title,
+            Language: activity.Profile.Language,
+            Summary: activity.Profile.Summary,
+            Series: activity.Profile.Series,
+            Network: activity.Profile.Network,
+            Format: activity.Format,
+            Starts: activity.Starts,
+            Ends: activity.Ends,
+            Period: activity.Period,
+            Place: activity.Profile.Place,
+            Url: activity.Profile.Url,
+            Funding: activity.Profile.Funding,
+            Topics: activity.Profile.Topics,
+            Partners:
+            [
+                .. (activity.IsFull ? activity.Profile.Partners : activity.ShownPartners()).Select(PartnerRecord.From),
+            ],
+            Programme: [.. activity.Programme.Select(SessionResponse.From)],
             Organisers:
             [
-                .. it.Organisers.ExceptBy(it.Members.Select(one => one.Id), one => one.Id).Select(ConsentResponse.From),
+                .. activity
+                    .Organisers.ExceptBy(activity.Members.Select(one => one.Id), one => one.Id)
+                    .Select(ConsentResponse.From),
             ],
             Pools: new(
-                PoolResponse.From(it.Pools, AttendanceMode.Physical),
-                PoolResponse.From(it.Pools, AttendanceMode.Digital)
+                PoolResponse.From(activity.Pools, AttendanceMode.Physical),
+                PoolResponse.From(activity.Pools, AttendanceMode.Digital)
             ),
-            Rules: SeatRulesRecord.From(it.Rules),
-            Reason: it.Reason,
-            Sequence: it.Sequence,
-            Changed: it.Changed,
-            Page: ActivityPageEndpoints.AddressOf(it.Id),
-            Picture: it.Profile.Picture is { Value.Length: > 0 } picture ? picture : null,
-            Offering: it.Profile.Offering,
-            Questions: it.Profile.Questions ?? [],
-            MeetingUrl: it.Meeting,
-            Listed: it.IsUnlisted ? false : null,
-            Days: it.Days.IsDefaultOrEmpty ? null : it.Days,
-            CertificateAfter: it.CertificateAfter,
-            Welcome: it.Welcome,
-            MovedFrom: it.MovedFrom,
-            Location: LocationRecord.From(it.Profile.Location),
-            Access: it.Profile.Access,
-            SignUpUntil: it.SignUpUntil
+            Rules: SeatRulesRecord.From(activity.Rules),
+            Reason: activity.Reason,
+            Sequence: activity.Sequence,
+            Changed: activity.Changed,
+            Page: ActivityPageEndpoints.AddressOf(activity.Id),
+            Picture: activity.Profile.Picture is { Value.Length: > 0 } picture ? picture : null,
+            Offering: activity.Profile.Offering,
+            Questions: activity.Profile.Questions ?? [],
+            MeetingUrl: activity.Meeting,
+            Listed: activity.IsUnlisted ? false : null,
+            Days: activity.Days.IsDefaultOrEmpty ? null : activity.Days,
+            CertificateAfter: activity.CertificateAfter,
+            Welcome: activity.Welcome,
+            MovedFrom: activity.MovedFrom,
+            Location: LocationRecord.From(activity.Profile.Location),
+            Access: activity.Profile.Access,
+            SignUpUntil: activity.SignUpUntil
         )
         {
-            Members = ConsentResponse.OfMembers(it.Members),
-            OwnerKind = ConsentResponse.KindOfOwner(it.Members),
-            RemovedFrom = NetworkRemovalResponse.From(it.Removals),
+            Members = ConsentResponse.OfMembers(activity.Members),
+            OwnerKind = ConsentResponse.KindOfOwner(activity.Members),
+            RemovedFrom = NetworkRemovalResponse.From(activity.Removals),
             Tag = EntityTag.Of(
-                it.Revision,
-                $"{string.Join('.', it.Pools.Select(pool => string.Create(CultureInfo.InvariantCulture, $"{pool.Taken}.{pool.Offered}.{pool.Waiting}.{pool.Attended}")))}{(it.IsFull ? "-full" : "")}"
+                activity.Revision,
+                $"{string.Join('.', activity.Pools.Select(pool => string.Create(CultureInfo.InvariantCulture, $"{pool.Taken}.{pool.Offered}.{pool.Waiting}.{pool.Attended}")))}{(activity.IsFull ? "-full" : "")}"
             ),
-        }.WithTextsOf(it.Profile);
+        }.WithTextsOf(activity.Profile);
 
     /// <summary>The member organisations that own it or were invited. The public sees only those that organise it.</summary>
     public ImmutableArray<ConsentResponse> Members { get; private init; }
@@ -260,15 +279,15 @@ internal sealed record ShapeResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
-    public static ShapeResponse From(ShapeOutcome it, ActivityResponse activity) =>
+    public static ShapeResponse From(ShapeOutcome outcome, ActivityResponse activity) =>
         new(
-            it.IsDryRun,
+            outcome.IsDryRun,
             activity,
-            it.Kept,
-            it.Asked,
-            it.ChooseUntil,
-            it.Consequences.Length,
-            [.. it.Consequences.Take(MostShown).Select(ConsequenceResponse.From)]
+            outcome.Kept,
+            outcome.Asked,
+            outcome.ChooseUntil,
+            outcome.Consequences.Length,
+            [.. outcome.Consequences.Take(MostShown).Select(ConsequenceResponse.From)]
         )
         {
             Tag = activity.Tag,
@@ -291,6 +310,13 @@ internal sealed record ConsequenceResponse(
     bool HasToChoose
 )
 {
-    public static ConsequenceResponse From(ShapeConsequence it) =>
-        new(it.Id, it.Was, it.WasIn, it.State, it.Mode, it.HasToChoose);
+    public static ConsequenceResponse From(ShapeConsequence consequence) =>
+        new(
+            consequence.Id,
+            consequence.Was,
+            consequence.WasIn,
+            consequence.State,
+            consequence.Mode,
+            consequence.HasToChoose
+        );
 }

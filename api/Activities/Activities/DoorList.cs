@@ -61,27 +61,27 @@ internal static class DoorList
         };
     }
 
-    private static object[] Row(RegistrationResponse it) =>
+    private static object[] Row(RegistrationResponse response) =>
         [
-            it.Name ?? "",
-            it.Party,
-            EnumNames.Of(it.State),
-            EnumNames.Of(it.Mode),
-            it.Organisation?.Value ?? "",
-            it.Phone ?? "",
-            it.Email ?? "",
-            Notes(it),
-            it.ExternalId ?? "",
-            it.Id.Value,
-            it.Food ?? "",
-            it.Overnight switch
+            response.Name ?? "",
+            response.Party,
+            EnumNames.Of(response.State),
+            EnumNames.Of(response.Mode),
+            response.Organisation?.Value ?? "",
+            response.Phone ?? "",
+            response.Email ?? "",
+            Notes(response),
+            response.ExternalId ?? "",
+            response.Id.Value,
+            response.Food ?? "",
+            response.Overnight switch
             {
                 true => "yes",
                 false => "no",
                 null => "",
             },
-            it.Transport ?? "",
-            string.Join(' ', (it.Days ?? []).Select(day => day.ToString("O", CultureInfo.InvariantCulture))),
+            response.Transport ?? "",
+            string.Join(' ', (response.Days ?? []).Select(day => day.ToString("O", CultureInfo.InvariantCulture))),
         ];
 
     /// <summary>A likely duplicate has its note in a row of its own.</summary>

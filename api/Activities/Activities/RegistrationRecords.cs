@@ -287,47 +287,49 @@ internal sealed record RegistrationResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
-    public static RegistrationResponse From(RegistrationView it) => From(it, null);
+    public static RegistrationResponse From(RegistrationView registration) => From(registration, null);
 
     /// <summary>201 if the request registered the participant, and 200 if they were registered before.</summary>
-    public static int StatusOf(RegistrationView it) =>
-        it.WasThere ? StatusCodes.Status200OK : StatusCodes.Status201Created;
+    public static int StatusOf(RegistrationView registration) =>
+        registration.WasThere ? StatusCodes.Status200OK : StatusCodes.Status201Created;
 
-    /// <param name="it">The registration.</param>
+    /// <param name="registration">The registration.</param>
     /// <param name="activity">The activity, in responses that can have a new private link.</param>
-    public static RegistrationResponse From(RegistrationView it, ActivityId? activity) =>
+    public static RegistrationResponse From(RegistrationView registration, ActivityId? activity) =>
         new(
-            Id: it.Id,
-            State: it.State,
-            Mode: it.Mode,
-            Party: it.Party,
-            ShareOf: it.ShareOf,
-            Place: it.Place,
-            OfferExpires: it.OfferExpires,
-            ChooseUntil: it.ChooseUntil,
-            Cause: it.Cause,
-            Person: it.Person,
-            Organisation: it.Organisation,
-            Name: it.Details?.Name,
-            Email: it.Details?.Email,
-            Phone: it.Details?.Phone,
-            Note: it.Details?.Note,
-            Food: it.Details?.Answers?.Food,
-            Overnight: it.Details?.Answers?.Overnight,
-            Transport: it.Details?.Answers?.Transport,
-            ExternalId: it.Details?.ExternalId,
-            MeetingUrl: it.Meeting,
-            DetailsUntil: it.DetailsUntil,
-            SignedUpAgain: it.Repeats.IsDefaultOrEmpty ? null : [.. it.Repeats.Select(SignedUpAgainResponse.From)],
-            PrivateLink: activity is { } id && it.PrivateCode is { } code ? $"/pamelding/{id}/{code}" : null,
-            Days: it.Days.IsDefaultOrEmpty ? null : it.Days,
-            ActivityState: it.ActivityState
+            Id: registration.Id,
+            State: registration.State,
+            Mode: registration.Mode,
+            Party: registration.Party,
+            ShareOf: registration.ShareOf,
+            Place: registration.Place,
+            OfferExpires: registration.OfferExpires,
+            ChooseUntil: registration.ChooseUntil,
+            Cause: registration.Cause,
+            Person: registration.Person,
+            Organisation: registration.Organisation,
+            Name: registration.Details?.Name,
+            Email: registration.Details?.Email,
+            Phone: registration.Details?.Phone,
+            Note: registration.Details?.Note,
+            Food: registration.Details?.Answers?.Food,
+            Overnight: registration.Details?.Answers?.Overnight,
+            Transport: registration.Details?.Answers?.Transport,
+            ExternalId: registration.Details?.ExternalId,
+            MeetingUrl: registration.Meeting,
+            DetailsUntil: registration.DetailsUntil,
+            SignedUpAgain: registration.Repeats.IsDefaultOrEmpty
+                ? null
+                : [.. registration.Repeats.Select(SignedUpAgainResponse.From)],
+            PrivateLink: activity is { } id && registration.PrivateCode is { } code ? $"/pamelding/{id}/{code}" : null,
+            Days: registration.Days.IsDefaultOrEmpty ? null : registration.Days,
+            ActivityState: registration.ActivityState
         )
         {
             Tag = EntityTag.Of(
-                it.Version,
-                it.Details is { } details ? $"full.{DigestOf(details, it.Repeats)}"
-                    : it.Person is null ? null
+                registration.Version,
+                registration.Details is { } details ? $"full.{DigestOf(details, registration.Repeats)}"
+                    : registration.Person is null ? null
                     : "full"
             ),
         };
@@ -336,29 +338,33 @@ internal sealed record RegistrationResponse(
     public override string ToString() => $"RegistrationResponse {{ Id = {Id} }}";
 
     /// <summary>The ETag includes a digest of the personal data, because corrections do not change the activity's version.</summary>
-    private static string DigestOf(RegistrantDetails it, ImmutableArray<RepeatedSignUp> repeats) =>
+    private static string DigestOf(RegistrantDetails details, ImmutableArray<RepeatedSignUp> repeats) =>
         Convert.ToHexStringLower(
             SHA256.HashData(
                 JsonSerializer.SerializeToUtf8Bytes(
                     (string?[])
                         [
-                            it.Name,
-                            it.Email,
-                            it.Phone,
-                            it.Note,
-                            it.ExternalId,
-                            .. Answers(it.Answers),
+                            details.Name,
+                            details.Email,
+                            details.Phone,
+                            details.Note,
+                            details.ExternalId,
+                            .. Answers(details.Answers),
                             .. repeats.IsDefault ? [] : repeats.SelectMany(Repeat),
                         ]
                 )
             )
         )[..12];
 
-    private static IEnumerable<string?> Repeat(RepeatedSignUp it) =>
-        [it.Note, .. Answers(it.Answers), .. it.LeftOver is { } who ? new[] { who.Name, who.Email, who.Phone } : []];
+    private static IEnumerable<string?> Repeat(RepeatedSignUp signUp) =>
+        [
+            signUp.Note,
+            .. Answers(signUp.Answers),
+            .. signUp.LeftOver is { } who ? new[] { who.Name, who.Email, who.Phone } : [],
+        ];
 
-    private static IEnumerable<string?> Answers(SignUpAnswers? it) =>
-        [it?.Food, it?.Overnight?.ToString(), it?.Transport];
+    private static IEnumerable<string?> Answers(SignUpAnswers? answers) =>
+        [answers?.Food, answers?.Overnight?.ToString(), answers?.Transport];
 }
 
 /// <summary>What somebody sent who signed up again.</summary>
@@ -381,16 +387,16 @@ internal sealed record SignedUpAgainResponse(
     RegistrationId? Registration
 )
 {
-    public static SignedUpAgainResponse From(RepeatedSignUp it) =>
+    public static SignedUpAgainResponse From(RepeatedSignUp signUp) =>
         new(
-            it.Party,
-            it.Note,
-            it.IsCancelled,
-            it.Answers?.Food,
-            it.Answers?.Overnight,
-            it.Answers?.Transport,
-            it.LeftOver is { } who ? new(who.Name, who.Email, who.Phone) : null,
-            it.Registration
+            signUp.Party,
+            signUp.Note,
+            signUp.IsCancelled,
+            signUp.Answers?.Food,
+            signUp.Answers?.Overnight,
+            signUp.Answers?.Transport,
+            signUp.LeftOver is { } who ? new(who.Name, who.Email, who.Phone) : null,
+            signUp.Registration
         );
 
     /// <summary>Omits personal data, so that it never ends up in logs.</summary>
@@ -468,7 +474,8 @@ internal sealed record OriginsResponse(ImmutableArray<OriginResponse> Items) : I
 /// <param name="Attended">The number with recorded attendance.</param>
 internal sealed record OriginResponse(OrganisationId? Organisation, int Seated, int Waiting, int Attended)
 {
-    public static OriginResponse From(OriginCount it) => new(it.Organisation, it.Seated, it.Waiting, it.Attended);
+    public static OriginResponse From(OriginCount count) =>
+        new(count.Organisation, count.Seated, count.Waiting, count.Attended);
 }
 
 /// <summary>The caller's own registrations.</summary>
@@ -491,7 +498,8 @@ internal sealed record SeatEntryResponse(
     SeatCause Cause
 )
 {
-    public static SeatEntryResponse From(SeatEntry it) => new(it.At, it.Id, it.State, it.Mode, it.Party, it.Cause);
+    public static SeatEntryResponse From(SeatEntry entry) =>
+        new(entry.At, entry.Id, entry.State, entry.Mode, entry.Party, entry.Cause);
 }
 
 /// <summary>A notification to a registrant.</summary>
@@ -500,5 +508,5 @@ internal sealed record SeatEntryResponse(
 /// <param name="At">The time of the event.</param>
 internal sealed record RegistrationNoticeResponse(long Seq, string Type, DateTimeOffset At)
 {
-    public static RegistrationNoticeResponse From(RegistrationNotice it) => new(it.Seq, it.Type, it.At);
+    public static RegistrationNoticeResponse From(RegistrationNotice notice) => new(notice.Seq, notice.Type, notice.At);
 }

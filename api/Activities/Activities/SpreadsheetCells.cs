@@ -22,10 +22,18 @@ internal static partial class SpreadsheetCells
         );
 
     /// <summary>The error; null if the details are whole.</summary>
-    public static Problem? Fault(RegistrantDetails it) =>
-        Has(Rounded(), it.Phone, it.ExternalId) ? RoundedNumber
-        : Has(Decimals(), it.Phone)
-        || Has(ErrorValue(), it.Name, it.Phone, it.Note, it.Answers?.Food, it.Answers?.Transport, it.ExternalId)
+    public static Problem? Fault(RegistrantDetails details) =>
+        Has(Rounded(), details.Phone, details.ExternalId) ? RoundedNumber
+        : Has(Decimals(), details.Phone)
+        || Has(
+            ErrorValue(),
+            details.Name,
+            details.Phone,
+            details.Note,
+            details.Answers?.Food,
+            details.Answers?.Transport,
+            details.ExternalId
+        )
             ? DamagedCell
         : null;
 

@@ -56,28 +56,28 @@ internal sealed record OccurrenceResponse(
     ImmutableArray<ForWhom> ForWhom
 )
 {
-    public static OccurrenceResponse Of(Occurrence it, SiteContext at)
+    public static OccurrenceResponse Of(Occurrence occurrence, SiteContext at)
     {
-        var entry = DayEntry.Of(it, at);
+        var entry = DayEntry.Of(occurrence, at);
         return new(
-            it.Id,
+            occurrence.Id,
             entry.Title,
             entry.Language,
-            it.Starts,
-            it.Ends,
-            it.Precision != TimePrecision.Exact,
-            it.State,
-            it.Cause,
-            it.Reason ?? entry.Note,
-            it.Way,
-            it.Centres.RemoveRange(it.Members()),
-            it.Members(),
-            new(it.Place.Town, it.Place.Venue, it.Place.Address, it.Place.IsOnline),
+            occurrence.Starts,
+            occurrence.Ends,
+            occurrence.Precision != TimePrecision.Exact,
+            occurrence.State,
+            occurrence.Cause,
+            occurrence.Reason ?? entry.Note,
+            occurrence.Way,
+            occurrence.Centres.RemoveRange(occurrence.Members()),
+            occurrence.Members(),
+            new(occurrence.Place.Town, occurrence.Place.Venue, occurrence.Place.Address, occurrence.Place.IsOnline),
             at.Host + entry.Address,
-            it.Offering?.Id,
-            it.Activity?.Id,
-            it.Price(),
-            it.ForWhom()
+            occurrence.Offering?.Id,
+            occurrence.Activity?.Id,
+            occurrence.Price(),
+            occurrence.ForWhom()
         );
     }
 }

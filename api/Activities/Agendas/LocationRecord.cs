@@ -13,8 +13,8 @@ internal sealed record LocationRecord
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public OrganisationId? Centre { get; init; }
 
-    public static LocationRecord? From(Location? it) =>
-        it is null ? null : new() { Kind = it.Kind, Centre = it.Centre };
+    public static LocationRecord? From(Location? location) =>
+        location is null ? null : new() { Kind = location.Kind, Centre = location.Centre };
 
     public Location ToLocation() => Kind == LocationKind.Elsewhere ? Location.Elsewhere : new(Kind, Centre);
 }

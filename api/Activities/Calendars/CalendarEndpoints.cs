@@ -134,8 +134,8 @@ internal sealed class CalendarEndpoints : IEndpoints
         var name = language.Words["Avtale", "Avtale", "Appointment"];
         var activity = await grains.AgendaQueries.OfActivity(id, cancellation);
         return activity.Succeeded
-            ? File(language, name, "avtale", activity.Value, clock, (it, _) =>
-                Entry(it, null) with
+            ? File(language, name, "avtale", activity.Value, clock, (view, _) =>
+                Entry(view, null) with
                 {
                     Title = name,
                     Language = language.Words.Language,
@@ -218,36 +218,38 @@ internal sealed class CalendarEndpoints : IEndpoints
             : entry.In(day.State, words);
     }
 
-    private static bool IsLongCancelled(ActivityView it, TimeProvider clock) =>
-        it.State is ActivityState.Cancelled or ActivityState.Postponed
-        && it.Changed < clock.GetUtcNow() - keptWhenCancelled;
+    private static bool IsLongCancelled(ActivityView activity, TimeProvider clock) =>
+        activity.State is ActivityState.Cancelled or ActivityState.Postponed
+        && activity.Changed < clock.GetUtcNow() - keptWhenCancelled;
 
-    /// <param name="it">The activity.</param>
+    /// <param name="activity">The activity.</param>
     /// <param name="site">The public scheme and host; null to leave out the page and the picture.</param>
-    private static CalendarEntry Entry(ActivityView it, string? site) =>
+    private static CalendarEntry Entry(ActivityView activity, string? site) =>
         new(
-            Uid: $"{it.Id}@activities.network-backend",
-            Sequence: it.Sequence,
+            Uid: $"{activity.Id}@activities.network-backend",
+            Sequence: activity.Sequence,
             Status: CalendarStatus.Confirmed,
-            Starts: it.Dated,
-            Ends: it.Dated,
-            Created: it.Created,
-            Modified: it.Changed,
-            Title: it.Profile.Title,
-            Language: it.Profile.Language,
-            Description: site is null || OwnPage(it) is not { } own ? it.Profile.Summary
-                : it.Profile.Summary is { } summary ? $"{summary}\n\n{own}"
+            Starts: activity.Dated,
+            Ends: activity.Dated,
+            Created: activity.Created,
+            Modified: activity.Changed,
+            Title: activity.Profile.Title,
+            Language: activity.Profile.Language,
+            Description: site is null || OwnPage(activity) is not { } own ? activity.Profile.Summary
+                : activity.Profile.Summary is { } summary ? $"{summary}\n\n{own}"
                 : own,
             Place: null,
-            Url: site is null ? null : $"{site}{Activities.ActivityPageEndpoints.AddressOf(it.Id)}",
-            Kind: it.Profile.Kind.ToString().ToUpperInvariant(),
-            Picture: site is not null && it.Profile.Picture is { } picture ? $"{site}{PictureUrls.Of(picture)}" : null
+            Url: site is null ? null : $"{site}{Activities.ActivityPageEndpoints.AddressOf(activity.Id)}",
+            Kind: activity.Profile.Kind.ToString().ToUpperInvariant(),
+            Picture: site is not null && activity.Profile.Picture is { } picture
+                ? $"{site}{PictureUrls.Of(picture)}"
+                : null
         );
 
     /// <summary>The organisers' own page, such as a meeting online; null if they have none.</summary>
-    private static string? OwnPage(ActivityView it) =>
-        Uri.TryCreate(it.Profile.Url, UriKind.Absolute, out var own)
+    private static string? OwnPage(ActivityView activity) =>
+        Uri.TryCreate(activity.Profile.Url, UriKind.Absolute, out var own)
         && (own.Scheme == Uri.UriSchemeHttp || own.Scheme == Uri.UriSchemeHttps)
-            ? it.Profile.Url
+            ? activity.Profile.Url
             : null;
 }

@@ -117,7 +117,8 @@ internal sealed record AskedResponse(
     bool Common
 )
 {
-    public static AskedResponse From(EvaluationQuestion it) => new(it.Key, it.Kind, it.Text, it.Options, it.IsCommon);
+    public static AskedResponse From(EvaluationQuestion question) =>
+        new(question.Key, question.Kind, question.Text, question.Options, question.IsCommon);
 }
 
 /// <summary>A common question.</summary>
@@ -130,13 +131,13 @@ internal sealed record CommonQuestionResponse(
     ImmutableSortedDictionary<string, string> Texts
 )
 {
-    public static CommonQuestionResponse From(CommonQuestion it) =>
+    public static CommonQuestionResponse From(CommonQuestion question) =>
         new(
-            it.Key,
-            it.Kind,
+            question.Key,
+            question.Kind,
             ImmutableSortedDictionary.CreateRange(
                 StringComparer.Ordinal,
-                [new("nb", it.Nb), new("nn", it.Nn), new KeyValuePair<string, string>("en", it.En)]
+                [new("nb", question.Nb), new("nn", question.Nn), new KeyValuePair<string, string>("en", question.En)]
             )
         );
 }
@@ -162,20 +163,20 @@ internal sealed record EvaluationResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
-    public static EvaluationResponse From(EvaluationView it) =>
+    public static EvaluationResponse From(EvaluationView evaluation) =>
         new(
-            it.Activity,
-            [.. it.Questions.Select(AskedResponse.From)],
-            it.Until,
-            it.HiddenBelow,
-            it.IsOpen,
-            it.IsClosed,
-            it.Answered
+            evaluation.Activity,
+            [.. evaluation.Questions.Select(AskedResponse.From)],
+            evaluation.Until,
+            evaluation.HiddenBelow,
+            evaluation.IsOpen,
+            evaluation.IsClosed,
+            evaluation.Answered
         )
         {
             Tag = EntityTag.Of(
-                it.Version,
-                $"{(it.IsOpen ? "open" : "shut")}{(it.Answered is { } answered ? $"-{answered}" : "")}"
+                evaluation.Version,
+                $"{(evaluation.IsOpen ? "open" : "shut")}{(evaluation.Answered is { } answered ? $"-{answered}" : "")}"
             ),
         };
 }
@@ -199,8 +200,15 @@ internal sealed record QuestionResultResponse(
     ImmutableArray<string> Texts
 )
 {
-    public static QuestionResultResponse From(QuestionResult it) =>
-        new(AskedResponse.From(it.Question), it.IsHidden, it.Answered, it.Counts, it.Mean, it.Texts);
+    public static QuestionResultResponse From(QuestionResult result) =>
+        new(
+            AskedResponse.From(result.Question),
+            result.IsHidden,
+            result.Answered,
+            result.Counts,
+            result.Mean,
+            result.Texts
+        );
 }
 
 /// <summary>The results of an evaluation.</summary>
@@ -220,16 +228,16 @@ internal sealed record ResultsResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
-    public static ResultsResponse From(EvaluationResults it) =>
+    public static ResultsResponse From(EvaluationResults results) =>
         new(
-            it.Activity,
-            it.HiddenBelow,
-            it.Answered is null,
-            it.Answered,
-            [.. it.Questions.Select(QuestionResultResponse.From)]
+            results.Activity,
+            results.HiddenBelow,
+            results.Answered is null,
+            results.Answered,
+            [.. results.Questions.Select(QuestionResultResponse.From)]
         )
         {
-            Tag = EntityTag.Of(it.Version, it.IsFull ? "full" : null),
+            Tag = EntityTag.Of(results.Version, results.IsFull ? "full" : null),
         };
 }
 
@@ -257,17 +265,17 @@ internal sealed record ComparedResponse(
     double Mean
 )
 {
-    public static ComparedResponse From(ComparedResult it) =>
+    public static ComparedResponse From(ComparedResult result) =>
         new(
-            Activity: it.Activity,
-            Title: it.Title,
-            Kind: it.Kind,
-            Series: it.Series,
-            Network: it.Network,
-            Organisers: it.Organisers,
-            Starts: it.Dated,
-            Answered: it.Answered,
-            Counts: it.Counts,
-            Mean: it.Mean
+            Activity: result.Activity,
+            Title: result.Title,
+            Kind: result.Kind,
+            Series: result.Series,
+            Network: result.Network,
+            Organisers: result.Organisers,
+            Starts: result.Dated,
+            Answered: result.Answered,
+            Counts: result.Counts,
+            Mean: result.Mean
         );
 }

@@ -36,17 +36,17 @@ internal sealed record AttendanceRecord(
     long AttendedDigital
 )
 {
-    public static AttendanceRecord From(AttendanceCount it) =>
+    public static AttendanceRecord From(AttendanceCount count) =>
         new(
-            Centre: it.Centre,
-            Name: it.Name,
-            Year: it.Year,
-            Kind: it.Kind,
-            Activities: it.Activities,
-            Joint: it.Joint,
-            TakenPhysical: it.Taken.Physical,
-            TakenDigital: it.Taken.Digital,
-            AttendedPhysical: it.Attended.Physical,
-            AttendedDigital: it.Attended.Digital
+            Centre: count.Centre,
+            Name: count.Name,
+            Year: count.Year,
+            Kind: count.Kind,
+            Activities: count.Activities,
+            Joint: count.Joint,
+            TakenPhysical: count.Taken.Physical,
+            TakenDigital: count.Taken.Digital,
+            AttendedPhysical: count.Attended.Physical,
+            AttendedDigital: count.Attended.Digital
         );
 }

@@ -107,17 +107,17 @@ internal sealed class EvidenceEndpoints : IEndpoints
             ? (await grains.Centre(unknown).Get(cancellation)).Refusal?.ToProblem()
             : null;
 
-    private static object[] Row(AttendanceRecord it, string kind) =>
+    private static object[] Row(AttendanceRecord record, string kind) =>
         [
-            it.Centre.Value,
-            it.Name,
-            it.Year,
+            record.Centre.Value,
+            record.Name,
+            record.Year,
             kind,
-            it.Activities,
-            it.Joint,
-            it.TakenPhysical,
-            it.TakenDigital,
-            it.AttendedPhysical,
-            it.AttendedDigital,
+            record.Activities,
+            record.Joint,
+            record.TakenPhysical,
+            record.TakenDigital,
+            record.AttendedPhysical,
+            record.AttendedDigital,
         ];
 }

@@ -77,29 +77,29 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
     }
 
     /// <summary>One entry for each time that returns, and one for each date that differs. Without its reason, which can name the group.</summary>
-    internal static IEnumerable<CalendarEntry> Entries(OfferingCalendar it, SiteWords words)
+    internal static IEnumerable<CalendarEntry> Entries(OfferingCalendar calendar, SiteWords words)
     {
-        foreach (var series in it.Series)
+        foreach (var series in calendar.Series)
         {
             var part = series.Number.ToString(CultureInfo.InvariantCulture);
-            yield return Entry(it, words, part, series.Starts, series.Ends, it.State) with
+            yield return Entry(calendar, words, part, series.Starts, series.Ends, calendar.State) with
             {
                 Rule = RuleOf(series),
                 Without = series.Without,
             };
             foreach (var date in series.Differing)
             {
-                yield return Entry(it, words, part, date.Starts, date.Ends, date.State) with
+                yield return Entry(calendar, words, part, date.Starts, date.Ends, date.State) with
                 {
                     InsteadOf = date.Starts,
                 };
             }
         }
 
-        foreach (var date in it.Others)
+        foreach (var date in calendar.Others)
         {
             yield return Entry(
-                it,
+                calendar,
                 words,
                 date.Starts.UtcDateTime.ToString("yyyyMMddHHmm", CultureInfo.InvariantCulture),
                 date.Starts,
@@ -110,7 +110,7 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
     }
 
     private static CalendarEntry Entry(
-        OfferingCalendar it,
+        OfferingCalendar calendar,
         SiteWords words,
         string part,
         DateTimeOffset starts,
@@ -118,15 +118,15 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
         OccurrenceState state
     )
     {
-        var (offering, place) = (it.Offering, it.Offering.Facts.Place);
+        var (offering, place) = (calendar.Offering, calendar.Offering.Facts.Place);
         return new CalendarEntry(
             Uid: $"{offering.Id}-{part}@offerings.network-backend",
-            Sequence: CalendarEntry.SequenceAt(it.Modified),
+            Sequence: CalendarEntry.SequenceAt(calendar.Modified),
             Status: CalendarStatus.Confirmed,
             Starts: starts,
             Ends: ends,
             Created: offering.Changed,
-            Modified: it.Modified,
+            Modified: calendar.Modified,
             Title: TitleOf(offering.Facts.Kind, words),
             Language: words.Language,
             Description: null,

@@ -78,24 +78,24 @@ internal sealed record OfferingDateResponse(
     OccurrenceCause? Cause
 )
 {
-    public static OfferingDateResponse Of(Occurrence it, string? language)
+    public static OfferingDateResponse Of(Occurrence occurrence, string? language)
     {
-        var state = it.State switch
+        var state = occurrence.State switch
         {
             OccurrenceState.On => OfferingDateState.On,
             OccurrenceState.Cancelled => OfferingDateState.Cancelled,
             _ => OfferingDateState.RingFirst,
         };
-        var title = Languages.Choose(it.Offering!.Facts.Texts, language, text => text.Language)?.Title ?? "";
+        var title = Languages.Choose(occurrence.Offering!.Facts.Texts, language, text => text.Language)?.Title ?? "";
         return new(
-            it.Offering.Id,
+            occurrence.Offering.Id,
             title,
-            it.Starts,
-            it.Ends,
+            occurrence.Starts,
+            occurrence.Ends,
             state,
-            it.Reason ?? SiteWords.In(language ?? "nb").Why(it),
-            it.Id,
-            it.Cause
+            occurrence.Reason ?? SiteWords.In(language ?? "nb").Why(occurrence),
+            occurrence.Id,
+            occurrence.Cause
         );
     }
 }

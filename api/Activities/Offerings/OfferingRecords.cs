@@ -262,48 +262,48 @@ internal sealed partial record OfferingResponse(
 
     public static OfferingResponse Of(OfferingView view)
     {
-        var (it, week) = (view.Facts, view.Facts.Times);
+        var (facts, week) = (view.Facts, view.Facts.Times);
         return new OfferingResponse(
             view.Id,
             view.State,
             view.Owner,
-            it.Kind,
+            facts.Kind,
             [
-                .. it.Texts.Select(text => new TextRecord
+                .. facts.Texts.Select(text => new TextRecord
                 {
                     Language = text.Language,
                     Title = text.Title,
                     Body = text.Body,
                 }),
             ],
-            it.Topics,
-            it.ForWhom,
-            it.Languages,
-            it.Price,
+            facts.Topics,
+            facts.ForWhom,
+            facts.Languages,
+            facts.Price,
             [.. week.Times.Select(WeeklyTimeRecord.From)],
             DayAttribute.WriteOrNull(week.From),
             DayAttribute.WriteOrNull(week.Until),
             week.OnHolidays ? OnHolidays.Open : OnHolidays.Closed,
             [.. week.Exceptions.Select(WeeklyExceptionRecord.From)],
-            it.Access,
-            it.Place.Town,
-            it.Place.Venue,
-            it.Place.Address,
-            it.Place.Facilities,
-            it.FirstTime,
-            it.MembersOf is null ? Audience.Public : Audience.Members,
-            it.MembersOf ?? [],
-            DayAttribute.WriteOrNull(it.Checked),
+            facts.Access,
+            facts.Place.Town,
+            facts.Place.Venue,
+            facts.Place.Address,
+            facts.Place.Facilities,
+            facts.FirstTime,
+            facts.MembersOf is null ? Audience.Public : Audience.Members,
+            facts.MembersOf ?? [],
+            DayAttribute.WriteOrNull(facts.Checked),
             view.Changed,
             [.. view.Years.Select(year => new OfferingYearRecord(year.Year, year.People, year.Days))],
             [.. view.Counts.Select(count => new OfferingCountRecord(DayAttribute.Write(count.Day), count.People))]
         )
         {
             Tag = EntityTag.Of(view.Version),
-            ShownIn = it.ShownIn ?? [],
-            Location = LocationRecord.From(it.Place.Location),
+            ShownIn = facts.ShownIn ?? [],
+            Location = LocationRecord.From(facts.Place.Location),
         }
-            .WithTextsOf(it)
-            .WithTextsOf(it.Place);
+            .WithTextsOf(facts)
+            .WithTextsOf(facts.Place);
     }
 }

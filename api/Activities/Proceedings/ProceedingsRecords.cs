@@ -101,7 +101,8 @@ internal sealed record SourceRequest
 /// <param name="Hash">SHA-256 of that version's title, an empty line and its text.</param>
 internal sealed record SourceResponse(ActivityId Activity, PartId Part, int Version, string Hash)
 {
-    public static SourceResponse From(Provenance it) => new(it.Activity, it.Part, it.Version, it.Hash);
+    public static SourceResponse From(Provenance provenance) =>
+        new(provenance.Activity, provenance.Part, provenance.Version, provenance.Hash);
 }
 
 /// <summary>A question of the group work, with a summary of its results.</summary>
@@ -123,8 +124,8 @@ internal sealed record QuestionResponse(
     [JsonIgnore]
     public EntityTag Tag => EntityTag.Of(Version);
 
-    public static QuestionResponse From(PartView it) =>
-        new(it.Part.Id.Question!.Value, it.Part.Title, it.Text, it.Part.Version, it.Part.Hash, it.Part.At);
+    public static QuestionResponse From(PartView part) =>
+        new(part.Part.Id.Question!.Value, part.Part.Title, part.Text, part.Part.Version, part.Part.Hash, part.Part.At);
 }
 
 /// <summary>A table's answer to a question.</summary>
@@ -148,15 +149,15 @@ internal sealed record TableResponse(
     [JsonIgnore]
     public EntityTag Tag => EntityTag.Of(Version);
 
-    public static TableResponse From(PartView it) =>
+    public static TableResponse From(PartView part) =>
         new(
-            it.Part.Id.Question!.Value,
-            it.Part.Id.Table!.Value,
-            it.Part.Title,
-            it.Text,
-            it.Part.Version,
-            it.Part.Hash,
-            it.Part.At
+            part.Part.Id.Question!.Value,
+            part.Part.Id.Table!.Value,
+            part.Part.Title,
+            part.Text,
+            part.Part.Version,
+            part.Part.Hash,
+            part.Part.At
         );
 }
 
@@ -170,8 +171,8 @@ internal sealed record TableSummaryResponse(
     DateTimeOffset At
 )
 {
-    public static TableSummaryResponse From(PartSummary it) =>
-        new(it.Id.Table!.Value, it.Title, it.Version, it.Hash, it.Bytes, it.At);
+    public static TableSummaryResponse From(PartSummary part) =>
+        new(part.Id.Table!.Value, part.Title, part.Version, part.Hash, part.Bytes, part.At);
 }
 
 /// <summary>A question with its tables, without their texts.</summary>
@@ -235,16 +236,16 @@ internal sealed record MinutesResponse(
             $"{Agreed}-{Earlier}-{(YouAgreed switch { null => "other", true => "agreed", _ => "asked" })}"
         );
 
-    public static MinutesResponse From(MinutesView it) =>
+    public static MinutesResponse From(MinutesView minutes) =>
         new(
-            it.Minutes.Part.Title,
-            it.Minutes.Text,
-            it.Minutes.Part.Version,
-            it.Minutes.Part.Hash,
-            it.Minutes.Part.At,
-            it.Agreed,
-            it.Earlier,
-            it.YouAgreed
+            minutes.Minutes.Part.Title,
+            minutes.Minutes.Text,
+            minutes.Minutes.Part.Version,
+            minutes.Minutes.Part.Hash,
+            minutes.Minutes.Part.At,
+            minutes.Agreed,
+            minutes.Earlier,
+            minutes.YouAgreed
         );
 }
 
@@ -257,8 +258,8 @@ internal sealed record MinutesResponse(
 /// <param name="At">The time of the edit.</param>
 internal sealed record PartResponse(PartId Part, string Title, string Text, int Version, string Hash, DateTimeOffset At)
 {
-    public static PartResponse From(PartView it) =>
-        new(it.Part.Id, it.Part.Title, it.Text, it.Part.Version, it.Part.Hash, it.Part.At);
+    public static PartResponse From(PartView part) =>
+        new(part.Part.Id, part.Part.Title, part.Text, part.Part.Version, part.Part.Hash, part.Part.At);
 }
 
 /// <summary>A version of a text, with its author. <c>redacted</c> is present if it was erased.</summary>
@@ -271,14 +272,14 @@ internal sealed record PartVersionResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] PartErasureResponse? Redacted
 )
 {
-    public static PartVersionResponse From(PartVersion it) =>
+    public static PartVersionResponse From(PartVersion version) =>
         new(
-            it.Number,
-            it.Hash,
-            it.At,
-            it.Person,
-            it.Organisation,
-            it.Redacted is { } redacted ? new(redacted.At, redacted.Reason) : null
+            version.Number,
+            version.Hash,
+            version.At,
+            version.Person,
+            version.Organisation,
+            version.Redacted is { } redacted ? new(redacted.At, redacted.Reason) : null
         );
 }
 

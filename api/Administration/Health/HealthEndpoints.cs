@@ -27,8 +27,8 @@ internal static class HealthEndpoints
         var ready = connects
             ? group.MapMethods("/ready", Endpoints.Read, ReadyToPass)
             : group.MapMethods("/ready", Endpoints.Read, ReadyToServe);
-        ready.Add(it =>
-            it.TakesWord(
+        ready.Add(builder =>
+            builder.TakesWord(
                 Allow,
                 "For load balancers: a process with its own silo also stays ready without the database, if it can show the doors.",
                 [Degraded]

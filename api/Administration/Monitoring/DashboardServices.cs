@@ -17,9 +17,9 @@ internal static class DashboardServices
         if (!isOn)
         {
             // Orleans finds the grains and serialisers of every assembly that the program refers to.
-            Remove(services, it =>
-                it.ServiceType == typeof(IConfigureOptions<TypeManifestOptions>)
-                && it.ImplementationType?.Assembly == typeof(DashboardOptions).Assembly
+            Remove(services, descriptor =>
+                descriptor.ServiceType == typeof(IConfigureOptions<TypeManifestOptions>)
+                && descriptor.ImplementationType?.Assembly == typeof(DashboardOptions).Assembly
             );
             return;
         }

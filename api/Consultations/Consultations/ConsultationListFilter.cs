@@ -54,14 +54,24 @@ internal sealed record ConsultationListFilter(
     public ImmutableArray<ConsultationView> Of(ImmutableArray<ConsultationView> found) =>
         [
             .. found
-                .Where(it =>
-                    (State is null || it.State == State)
-                    && Selection.Covers(it.Deadline)
-                    && (Selection.Centres.IsEmpty || Selection.Centres.Contains(it.Owner))
-                    && (Selection.Kinds.IsEmpty || Selection.Kinds.Contains(SelectionRules.NameOf(it.Profile.Kind)))
-                    && (Selection.Networks.IsEmpty || Selection.Networks.Any(network => network == it.Profile.Network))
-                    && (Selection.Topics.IsEmpty || Selection.Topics.Any(it.Profile.Topics.Contains))
-                    && (Before is null || (it.Deadline, it.Id.Value).CompareTo((Before.Deadline, Before.Id.Value)) < 0)
+                .Where(consultation =>
+                    (State is null || consultation.State == State)
+                    && Selection.Covers(consultation.Deadline)
+                    && (Selection.Centres.IsEmpty || Selection.Centres.Contains(consultation.Owner))
+                    && (
+                        Selection.Kinds.IsEmpty
+                        || Selection.Kinds.Contains(SelectionRules.NameOf(consultation.Profile.Kind))
+                    )
+                    && (
+                        Selection.Networks.IsEmpty
+                        || Selection.Networks.Any(network => network == consultation.Profile.Network)
+                    )
+                    && (Selection.Topics.IsEmpty || Selection.Topics.Any(consultation.Profile.Topics.Contains))
+                    && (
+                        Before is null
+                        || (consultation.Deadline, consultation.Id.Value).CompareTo((Before.Deadline, Before.Id.Value))
+                            < 0
+                    )
                 )
                 .Take(Page.Fetch),
         ];

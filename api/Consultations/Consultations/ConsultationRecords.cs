@@ -274,38 +274,46 @@ internal sealed partial record ConsultationResponse(
     public EntityTag Tag { get; private init; }
 
     /// <summary>The ETag differs for participants, who see more. It includes the number of days left, which changes without a new version.</summary>
-    public static ConsultationResponse From(ConsultationView it) =>
+    public static ConsultationResponse From(ConsultationView consultation) =>
         new ConsultationResponse(
-            Id: it.Id,
-            State: it.State,
-            Owner: it.Owner,
-            Title: it.Profile.Title,
-            Issuer: it.Profile.Issuer,
-            Reference: it.Profile.Reference,
-            Deadline: it.Deadline,
-            Documents: [.. it.Profile.Documents.Select(DocumentRecord.From)],
-            Questions: it.Profile.Questions,
-            Plan: new(it.Plan.DraftFreeze, it.Plan.CommentStop, it.Plan.SignOffStop, PlanRuleRecord.From(it.Rule)),
-            Response: it.Response,
-            Forecast: it.Forecast is { } ahead
+            Id: consultation.Id,
+            State: consultation.State,
+            Owner: consultation.Owner,
+            Title: consultation.Profile.Title,
+            Issuer: consultation.Profile.Issuer,
+            Reference: consultation.Profile.Reference,
+            Deadline: consultation.Deadline,
+            Documents: [.. consultation.Profile.Documents.Select(DocumentRecord.From)],
+            Questions: consultation.Profile.Questions,
+            Plan: new(
+                consultation.Plan.DraftFreeze,
+                consultation.Plan.CommentStop,
+                consultation.Plan.SignOffStop,
+                PlanRuleRecord.From(consultation.Rule)
+            ),
+            Response: consultation.Response,
+            Forecast: consultation.Forecast is { } ahead
                 ? new(ahead.Signatures, ahead.Needed, ahead.Answered, ahead.Centres, ahead.DaysLeft)
                 : null,
-            Declined: it.Declined.IsEmpty ? null : it.Declined
+            Declined: consultation.Declined.IsEmpty ? null : consultation.Declined
         )
         {
-            Kind = it.Profile.Kind,
-            HeldAt = it.Profile.HeldAt,
-            NotesDue = it.Profile.NotesDue,
-            Cancelled = it.Profile.IsCancelled ? true : null,
-            Network = it.Profile.Network,
-            Topics = it.Profile.Topics,
+            Kind = consultation.Profile.Kind,
+            HeldAt = consultation.Profile.HeldAt,
+            NotesDue = consultation.Profile.NotesDue,
+            Cancelled = consultation.Profile.IsCancelled ? true : null,
+            Network = consultation.Profile.Network,
+            Topics = consultation.Profile.Topics,
             Tag = EntityTag.Of(
-                it.Revision,
-                it.Forecast is { } forecast
-                        ? string.Create(CultureInfo.InvariantCulture, $"full-{it.Version}-{forecast.DaysLeft}")
-                    : it.Response is not null ? "submitted"
-                    : it.Declined.IsEmpty ? null
-                    : $"declined-{string.Join('-', it.Declined)}"
+                consultation.Revision,
+                consultation.Forecast is { } forecast
+                        ? string.Create(
+                            CultureInfo.InvariantCulture,
+                            $"full-{consultation.Version}-{forecast.DaysLeft}"
+                        )
+                    : consultation.Response is not null ? "submitted"
+                    : consultation.Declined.IsEmpty ? null
+                    : $"declined-{string.Join('-', consultation.Declined)}"
             ),
-        }.WithTextsOf(it.Profile);
+        }.WithTextsOf(consultation.Profile);
 }

@@ -54,7 +54,7 @@ internal sealed record CommentRequest
 /// <summary>A passage of text.</summary>
 internal sealed record RunResponse(RunKind Kind, string Text)
 {
-    public static RunResponse From(DifferenceRun it) => new(it.Kind, it.Text);
+    public static RunResponse From(DifferenceRun run) => new(run.Kind, run.Text);
 }
 
 /// <summary>
@@ -65,8 +65,8 @@ internal sealed record DifferenceResponse(int From, int To, ImmutableArray<RunRe
 /// <summary>The differences in a section since it was signed. The first line is its title.</summary>
 internal sealed record SectionDifferenceResponse(int Number, ImmutableArray<RunResponse> Runs)
 {
-    public static SectionDifferenceResponse From(SectionDifference it) =>
-        new(it.Number, [.. it.Runs.Select(RunResponse.From)]);
+    public static SectionDifferenceResponse From(SectionDifference difference) =>
+        new(difference.Number, [.. difference.Runs.Select(RunResponse.From)]);
 }
 
 /// <summary>The differences since a centre's signature, by section; empty if the signature is still valid.</summary>
@@ -98,22 +98,22 @@ internal sealed record AmendmentResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Renews { get; init; }
 
-    public static AmendmentResponse Of(AmendmentView it) =>
+    public static AmendmentResponse Of(AmendmentView amendment) =>
         new(
-            Id: it.Id,
-            Section: it.Section,
-            State: it.State,
-            BasedOn: it.Amendment.BasedOn,
-            From: it.Amendment.From,
-            To: it.Amendment.To,
-            Replacement: it.Amendment.Text,
-            At: it.At,
-            Person: it.Person,
-            Organisation: it.Organisation,
-            Reason: it.Reason
+            Id: amendment.Id,
+            Section: amendment.Section,
+            State: amendment.State,
+            BasedOn: amendment.Amendment.BasedOn,
+            From: amendment.Amendment.From,
+            To: amendment.Amendment.To,
+            Replacement: amendment.Amendment.Text,
+            At: amendment.At,
+            Person: amendment.Person,
+            Organisation: amendment.Organisation,
+            Reason: amendment.Reason
         )
         {
-            Renews = it.Renews,
+            Renews = amendment.Renews,
         };
 }
 
@@ -131,16 +131,16 @@ internal sealed record AmendmentShownResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Result { get; private init; }
 
-    public static AmendmentShownResponse From(AmendmentShown it) =>
+    public static AmendmentShownResponse From(AmendmentShown amendment) =>
         new(
-            AmendmentResponse.Of(it.Amendment),
-            [.. it.Runs.Select(RunResponse.From)],
-            it.Collision is { } at ? new(at.Wanted, at.Now, at.From, at.To) : null
+            AmendmentResponse.Of(amendment.Amendment),
+            [.. amendment.Runs.Select(RunResponse.From)],
+            amendment.Collision is { } at ? new(at.Wanted, at.Now, at.From, at.To) : null
         )
         {
-            Result = it.IfAccepted.IsEmpty
+            Result = amendment.IfAccepted.IsEmpty
                 ? null
-                : string.Concat(it.IfAccepted.Where(run => run.Kind != RunKind.Removed).Select(run => run.Text)),
+                : string.Concat(amendment.IfAccepted.Where(run => run.Kind != RunKind.Removed).Select(run => run.Text)),
         };
 }
 
@@ -162,6 +162,14 @@ internal sealed record CommentResponse(
     DateTimeOffset? Resolved
 )
 {
-    public static CommentResponse From(CommentView it) =>
-        new(it.Id, it.Thread, it.Text, it.At, it.Person, it.Organisation, it.Resolved);
+    public static CommentResponse From(CommentView comment) =>
+        new(
+            comment.Id,
+            comment.Thread,
+            comment.Text,
+            comment.At,
+            comment.Person,
+            comment.Organisation,
+            comment.Resolved
+        );
 }

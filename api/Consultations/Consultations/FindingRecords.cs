@@ -43,16 +43,16 @@ internal sealed record FindingResponse(
     bool Confirmed
 )
 {
-    public static FindingResponse From(FindingView it) =>
+    public static FindingResponse From(FindingView finding) =>
         new(
-            it.Id,
-            it.Kind,
-            it.Section,
-            it.Centre,
-            it.Part is { } part
+            finding.Id,
+            finding.Kind,
+            finding.Section,
+            finding.Centre,
+            finding.Part is { } part
                 ? new(part.IsTitle ? FoundIn.Title : FoundIn.Text, part.From, part.To, part.Excerpt, part.Reason)
                 : null,
-            it.IsConfirmed
+            finding.IsConfirmed
         );
 }
 

@@ -37,17 +37,17 @@ internal sealed record NoticeResponse(
     WebhookId? Webhook
 )
 {
-    public static NoticeResponse From(CentreNotice it) =>
+    public static NoticeResponse From(CentreNotice notice) =>
         new(
-            Seq: it.Seq,
-            Type: it.Type,
-            Consultation: it.Consultation,
-            Activity: it.Activity,
-            At: it.At,
-            Sections: it.Sections,
-            Source: it.Source,
-            Update: it.Update,
-            Webhook: it.Webhook
+            Seq: notice.Seq,
+            Type: notice.Type,
+            Consultation: notice.Consultation,
+            Activity: notice.Activity,
+            At: notice.At,
+            Sections: notice.Sections,
+            Source: notice.Source,
+            Update: notice.Update,
+            Webhook: notice.Webhook
         );
 }
 
@@ -78,7 +78,8 @@ internal sealed class NoticeEndpoints : IEndpoints
         return outcome.Succeeded ? page.Of(outcome.Value, Key, NoticeResponse.From) : outcome.Refusal.ToProblem();
     }
 
-    private static string Key(CentreNotice it) => string.Create(CultureInfo.InvariantCulture, $"{it.Seq} {it.Type}");
+    private static string Key(CentreNotice notice) =>
+        string.Create(CultureInfo.InvariantCulture, $"{notice.Seq} {notice.Type}");
 
     private static (NoticeCursor? After, bool IsWrong) After(string? key) =>
         key?.Split(' ') switch

@@ -221,15 +221,15 @@ internal sealed record SectionSummaryResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] SourceResponse? Source
 )
 {
-    public static SectionSummaryResponse From(SectionSummary it) =>
+    public static SectionSummaryResponse From(SectionSummary section) =>
         new(
-            it.Number,
-            it.Title,
-            it.Contributors,
-            it.Version,
-            it.Hash,
-            it.Bytes,
-            it.Source is { } source ? SourceResponse.From(source) : null
+            section.Number,
+            section.Title,
+            section.Contributors,
+            section.Version,
+            section.Hash,
+            section.Bytes,
+            section.Source is { } source ? SourceResponse.From(source) : null
         );
 }
 
@@ -247,18 +247,21 @@ internal sealed record SectionResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
-    public static SectionResponse From(SectionView it) =>
+    public static SectionResponse From(SectionView section) =>
         new(
-            it.Section.Number,
-            it.Section.Title,
-            it.Text,
-            it.Section.Contributors,
-            it.Section.Version,
-            it.Section.Hash,
-            it.Section.Source is { } source ? SourceResponse.From(source) : null
+            section.Section.Number,
+            section.Section.Title,
+            section.Text,
+            section.Section.Contributors,
+            section.Section.Version,
+            section.Section.Hash,
+            section.Section.Source is { } source ? SourceResponse.From(source) : null
         )
         {
-            Tag = EntityTag.Of(it.Section.Version, it.PartyChanges == 0 ? null : $"parties-{it.PartyChanges}"),
+            Tag = EntityTag.Of(
+                section.Section.Version,
+                section.PartyChanges == 0 ? null : $"parties-{section.PartyChanges}"
+            ),
         };
 }
 
@@ -271,8 +274,8 @@ internal sealed record SectionVersionResponse(
     OrganisationId? Organisation
 )
 {
-    public static SectionVersionResponse From(SectionVersion it) =>
-        new(it.Number, it.Hash, it.At, it.Person, it.Organisation);
+    public static SectionVersionResponse From(SectionVersion version) =>
+        new(version.Number, version.Hash, version.At, version.Person, version.Organisation);
 }
 
 /// <summary>The verdict of one participant.</summary>
@@ -293,15 +296,15 @@ internal sealed record VerdictResponse(
     ImmutableArray<int> LapsedSections
 )
 {
-    public static VerdictResponse From(VerdictView it) =>
+    public static VerdictResponse From(VerdictView verdict) =>
         new(
-            it.Centre,
-            it.HasAnswered,
-            it.Verdict == default ? null : it.Verdict,
-            it.At,
-            it.Except,
-            it.Text,
-            it.LapsedSections
+            verdict.Centre,
+            verdict.HasAnswered,
+            verdict.Verdict == default ? null : verdict.Verdict,
+            verdict.At,
+            verdict.Except,
+            verdict.Text,
+            verdict.LapsedSections
         );
 }
 
@@ -369,31 +372,31 @@ internal sealed record JointResponseResponse(
 
     public static Func<ResponseView, JointResponseResponse> For(Caller caller) => view => From(view, caller);
 
-    private static JointResponseResponse From(ResponseView it, Caller caller) =>
+    private static JointResponseResponse From(ResponseView response, Caller caller) =>
         new(
-            Consultation: it.Consultation,
-            State: it.State,
-            Lead: it.Lead,
-            Centres: it.Centres,
-            Language: it.Language,
-            Quorum: QuorumRecord.From(it.Quorum),
-            HidesVerdicts: it.HidesVerdicts,
-            Sections: [.. it.Sections.Select(SectionSummaryResponse.From)],
-            Verdicts: [.. it.Verdicts.Select(VerdictResponse.From)],
-            OpenFindings: it.OpenFindings,
-            ForSignersOnly: it.ForSignersOnly,
-            Reason: it.Reason,
-            DeletedSections: [.. it.Deleted.Select(SectionSummaryResponse.From)],
-            SignOffOver: it.IsSignOffOver
+            Consultation: response.Consultation,
+            State: response.State,
+            Lead: response.Lead,
+            Centres: response.Centres,
+            Language: response.Language,
+            Quorum: QuorumRecord.From(response.Quorum),
+            HidesVerdicts: response.HidesVerdicts,
+            Sections: [.. response.Sections.Select(SectionSummaryResponse.From)],
+            Verdicts: [.. response.Verdicts.Select(VerdictResponse.From)],
+            OpenFindings: response.OpenFindings,
+            ForSignersOnly: response.ForSignersOnly,
+            Reason: response.Reason,
+            DeletedSections: [.. response.Deleted.Select(SectionSummaryResponse.From)],
+            SignOffOver: response.IsSignOffOver
         )
         {
-            Kind = it.Kind,
-            LeadFinishes = it.LeadFinishes,
-            FixedFile = it.FixedFile,
-            Characters = it.Characters,
-            Speakers = it.Speakers.IsEmpty ? null : it.Speakers,
-            AllowedOperations = ResponseOperations.Allowed(it, caller),
-            Tag = TagOf(it),
+            Kind = response.Kind,
+            LeadFinishes = response.LeadFinishes,
+            FixedFile = response.FixedFile,
+            Characters = response.Characters,
+            Speakers = response.Speakers.IsEmpty ? null : response.Speakers,
+            AllowedOperations = ResponseOperations.Allowed(response, caller),
+            Tag = TagOf(response),
         };
 
     /// <summary>The time for comments ends without an event, and that changes the allowed operations.</summary>

@@ -109,12 +109,12 @@ internal sealed record OutcomePointRecord
 
     public OutcomePoint ToPoint() => new(Asked, Outcome, Note);
 
-    public static OutcomePointRecord From(OutcomePoint it) =>
+    public static OutcomePointRecord From(OutcomePoint point) =>
         new()
         {
-            Asked = it.Asked,
-            Outcome = it.Outcome,
-            Note = it.Note,
+            Asked = point.Asked,
+            Outcome = point.Outcome,
+            Note = point.Note,
         };
 }
 
@@ -142,11 +142,11 @@ internal sealed record SignatoryResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Text { get; init; }
 
-    public static SignatoryResponse From(Signatory it) =>
-        new(it.Centre, it.Name, it.Verdict, it.At, it.Except)
+    public static SignatoryResponse From(Signatory signatory) =>
+        new(signatory.Centre, signatory.Name, signatory.Verdict, signatory.At, signatory.Except)
         {
-            ForEarlierDraft = it.IsForEarlierDraft,
-            Text = it.Statement,
+            ForEarlierDraft = signatory.IsForEarlierDraft,
+            Text = signatory.Statement,
         };
 }
 
@@ -156,7 +156,8 @@ internal sealed record SignatoryResponse(
 /// <param name="Hash">SHA-256 of the title, two line feeds and the text.</param>
 internal sealed record SignedSectionResponse(int Number, string Title, string Hash)
 {
-    public static SignedSectionResponse From(SectionSummary it) => new(it.Number, it.Title, it.Hash);
+    public static SignedSectionResponse From(SectionSummary section) =>
+        new(section.Number, section.Title, section.Hash);
 }
 
 /// <summary>A submitted response. The receipt is returned to participants only.</summary>
@@ -212,29 +213,29 @@ internal sealed record SubmissionResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
-    public static SubmissionResponse From(SubmissionView it) =>
+    public static SubmissionResponse From(SubmissionView submission) =>
         new(
-            Consultation: it.Consultation,
-            Format: it.Format,
-            Sha256: it.Hash,
-            Bytes: it.Bytes,
-            At: it.At,
-            Channel: it.Channel,
-            Receipt: it.Receipt,
-            Reference: it.Reference,
-            PublishedUrl: it.PublishedUrl,
-            Sections: [.. it.Sections.Select(SignedSectionResponse.From)],
-            Signatories: [.. it.Signatories.Select(SignatoryResponse.From)],
-            Update: it.Update,
-            Outcome: [.. it.Outcome.Select(OutcomePointRecord.From)]
+            Consultation: submission.Consultation,
+            Format: submission.Format,
+            Sha256: submission.Hash,
+            Bytes: submission.Bytes,
+            At: submission.At,
+            Channel: submission.Channel,
+            Receipt: submission.Receipt,
+            Reference: submission.Reference,
+            PublishedUrl: submission.PublishedUrl,
+            Sections: [.. submission.Sections.Select(SignedSectionResponse.From)],
+            Signatories: [.. submission.Signatories.Select(SignatoryResponse.From)],
+            Update: submission.Update,
+            Outcome: [.. submission.Outcome.Select(OutcomePointRecord.From)]
         )
         {
-            Supporters = Giving(it, Verdict.Sign, Verdict.SignExcept),
-            Dissenters = Giving(it, Verdict.Dissent),
-            Abstainers = Giving(it, Verdict.Abstain, Verdict.NoComment),
-            LeadFinishes = it.LeadFinishes,
-            Speakers = it.Speakers.IsEmpty ? null : it.Speakers,
-            Tag = EntityTag.Of(it.Revision, it.IsFull ? "full" : null),
+            Supporters = Giving(submission, Verdict.Sign, Verdict.SignExcept),
+            Dissenters = Giving(submission, Verdict.Dissent),
+            Abstainers = Giving(submission, Verdict.Abstain, Verdict.NoComment),
+            LeadFinishes = submission.LeadFinishes,
+            Speakers = submission.Speakers.IsEmpty ? null : submission.Speakers,
+            Tag = EntityTag.Of(submission.Revision, submission.IsFull ? "full" : null),
         };
 
     private static ImmutableArray<OrganisationId> Giving(SubmissionView submission, params Verdict[] verdicts) =>

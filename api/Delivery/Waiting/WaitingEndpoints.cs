@@ -45,21 +45,21 @@ internal sealed record WaitingResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NetworkRemovalResponse? RemovedFrom { get; private init; }
 
-    public static WaitingResponse From(WaitingTask it) =>
+    public static WaitingResponse From(WaitingTask task) =>
         new(
-            it.Type,
-            it.Title,
-            it.Deadline,
-            it.Consultation,
-            it.Activity,
-            it.Source,
-            it.Update,
-            it.AskedBy,
-            it.Offering,
-            it.Network
+            task.Type,
+            task.Title,
+            task.Deadline,
+            task.Consultation,
+            task.Activity,
+            task.Source,
+            task.Update,
+            task.AskedBy,
+            task.Offering,
+            task.Network
         )
         {
-            RemovedFrom = it.Removal is { } removal ? new(removal.Network, removal.Reason) : null,
+            RemovedFrom = task.Removal is { } removal ? new(removal.Network, removal.Reason) : null,
         };
 }
 

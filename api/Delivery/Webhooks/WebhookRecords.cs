@@ -100,24 +100,27 @@ internal sealed record WebhookResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
-    public static WebhookResponse From(WebhookView it) =>
+    public static WebhookResponse From(WebhookView webhook) =>
         new(
-            Id: it.Id,
-            Organisation: it.Organisation,
-            Url: it.Address,
-            Types: [.. it.Types.Select(type => new ChangeType(type))],
-            State: it.State,
-            Reason: it.Reason,
-            Registered: it.Registered,
-            Secret: it.Secret,
-            BothUntil: it.BothUntil,
-            SameUrl: it.SameAddress.IsDefaultOrEmpty ? null : it.SameAddress,
-            PausedUntil: it.PausedUntil,
-            Selection: it.Selection
+            Id: webhook.Id,
+            Organisation: webhook.Organisation,
+            Url: webhook.Address,
+            Types: [.. webhook.Types.Select(type => new ChangeType(type))],
+            State: webhook.State,
+            Reason: webhook.Reason,
+            Registered: webhook.Registered,
+            Secret: webhook.Secret,
+            BothUntil: webhook.BothUntil,
+            SameUrl: webhook.SameAddress.IsDefaultOrEmpty ? null : webhook.SameAddress,
+            PausedUntil: webhook.PausedUntil,
+            Selection: webhook.Selection
         )
         {
             // A pause begins and ends without a new version.
-            Tag = EntityTag.Of(it.Version, it.PausedUntil is { } until ? $"paused{until.ToUnixTimeSeconds()}" : null),
+            Tag = EntityTag.Of(
+                webhook.Version,
+                webhook.PausedUntil is { } until ? $"paused{until.ToUnixTimeSeconds()}" : null
+            ),
         };
 
     public override string ToString() => $"WebhookResponse {{ Id = {Id} }}";
@@ -144,21 +147,21 @@ internal sealed record DeliveryResponse(
     long? TookMilliseconds
 )
 {
-    public static DeliveryResponse From(DeliveryView it) =>
+    public static DeliveryResponse From(DeliveryView delivery) =>
         new(
-            Id: it.Id,
-            Seq: it.Seq,
-            Type: it.Type,
-            Resource: it.Resource,
-            ResourceId: it.ResourceId,
-            State: it.State,
-            Created: it.Created,
-            Attempts: it.Attempts,
-            Attempted: it.Attempted,
-            Next: it.Next,
-            Status: it.Status,
-            Error: it.Error,
-            TookMilliseconds: (long?)it.Took?.TotalMilliseconds
+            Id: delivery.Id,
+            Seq: delivery.Seq,
+            Type: delivery.Type,
+            Resource: delivery.Resource,
+            ResourceId: delivery.ResourceId,
+            State: delivery.State,
+            Created: delivery.Created,
+            Attempts: delivery.Attempts,
+            Attempted: delivery.Attempted,
+            Next: delivery.Next,
+            Status: delivery.Status,
+            Error: delivery.Error,
+            TookMilliseconds: (long?)delivery.Took?.TotalMilliseconds
         );
 }
 
@@ -208,8 +211,8 @@ internal sealed record DeliveryListFilter(DeliveryState? State, Page Page, Deliv
         builder.TakesPage();
     }
 
-    public static string Key(DeliveryView it) =>
-        string.Create(CultureInfo.InvariantCulture, $"{it.Created.UtcTicks} {it.Id}");
+    public static string Key(DeliveryView delivery) =>
+        string.Create(CultureInfo.InvariantCulture, $"{delivery.Created.UtcTicks} {delivery.Id}");
 
     private static DeliveryPlace? Place(string? key) =>
         key?.Split(' ') is [var ticks, var id]

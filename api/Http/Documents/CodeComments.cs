@@ -47,9 +47,10 @@ internal static partial class CodeComments
                 node switch
                 {
                     XText it => it.Value,
-                    XElement { Name.LocalName: "c" } it => $"`{it.Value}`",
-                    XElement { Name.LocalName: "see" or "paramref" } it => $"`{FieldOf(it.FirstAttribute!.Value)}`",
-                    XElement it => Text(it),
+                    XElement { Name.LocalName: "c" } element => $"`{element.Value}`",
+                    XElement { Name.LocalName: "see" or "paramref" } element =>
+                        $"`{FieldOf(element.FirstAttribute!.Value)}`",
+                    XElement element => Text(element),
                     _ => "",
                 }
             );

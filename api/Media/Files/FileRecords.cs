@@ -27,8 +27,17 @@ internal sealed record AttachedFileResponse(
     string VersionUrl
 )
 {
-    public static AttachedFileResponse From(AttachedFile it) =>
-        new(it.Id, it.Number, it.Name, it.MediaType, it.Length, it.Hash, FileUrls.Of(it), FileUrls.OfVersion(it));
+    public static AttachedFileResponse From(AttachedFile file) =>
+        new(
+            file.Id,
+            file.Number,
+            file.Name,
+            file.MediaType,
+            file.Length,
+            file.Hash,
+            FileUrls.Of(file),
+            FileUrls.OfVersion(file)
+        );
 }
 
 /// <summary>A file with its owner. <c>textRead</c> is how much of its text the search and the check for personal data know.</summary>
@@ -50,17 +59,17 @@ internal sealed record StoredFileResponse(
 
     public static StoredFileResponse From(FileView view)
     {
-        var it = AttachedFileResponse.From(view.File);
+        var response = AttachedFileResponse.From(view.File);
         return new(
             view.Owner,
-            it.Id,
-            it.Version,
-            it.Name,
-            it.MediaType,
-            it.Bytes,
-            it.Sha256,
-            it.Url,
-            it.VersionUrl,
+            response.Id,
+            response.Version,
+            response.Name,
+            response.MediaType,
+            response.Bytes,
+            response.Sha256,
+            response.Url,
+            response.VersionUrl,
             view.Reading
         )
         {

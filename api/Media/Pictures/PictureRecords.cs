@@ -30,16 +30,16 @@ internal sealed record ShownPictureResponse(
     int Height
 )
 {
-    public static ShownPictureResponse From(ShownPicture it) =>
+    public static ShownPictureResponse From(ShownPicture picture) =>
         new(
-            it.Id,
-            it.Caption.Alt,
-            it.Caption.FocusX,
-            it.Caption.FocusY,
-            PictureUrls.Of(it),
-            it.Widths,
-            it.Width,
-            it.Height
+            picture.Id,
+            picture.Caption.Alt,
+            picture.Caption.FocusX,
+            picture.Caption.FocusY,
+            PictureUrls.Of(picture),
+            picture.Widths,
+            picture.Width,
+            picture.Height
         );
 }
 
@@ -61,17 +61,17 @@ internal sealed record PictureResponse(
 
     public static PictureResponse From(PictureView view)
     {
-        var it = ShownPictureResponse.From(view.Picture);
+        var response = ShownPictureResponse.From(view.Picture);
         return new(
             Owner: view.Owner,
-            Id: it.Id,
-            Alt: it.Alt,
-            FocusX: it.FocusX,
-            FocusY: it.FocusY,
-            Url: it.Url,
-            Sizes: it.Sizes,
-            Width: it.Width,
-            Height: it.Height
+            Id: response.Id,
+            Alt: response.Alt,
+            FocusX: response.FocusX,
+            FocusY: response.FocusY,
+            Url: response.Url,
+            Sizes: response.Sizes,
+            Width: response.Width,
+            Height: response.Height
         )
         {
             Tag = EntityTag.Of(view.Version),

@@ -116,10 +116,10 @@ internal sealed record FeedPageResponse(
     public static FeedPageResponse Of(FeedId feed, FeedPage page, FeedFilter filter)
     {
         var language = filter.Selection.Language;
-        var pinned = page.Pinned.Select(it =>
-            FeedEntryResponse.Of(feed, it, language) with
+        var pinned = page.Pinned.Select(entry =>
+            FeedEntryResponse.Of(feed, entry, language) with
             {
-                PinnedUntil = it.PinnedUntil,
+                PinnedUntil = entry.PinnedUntil,
             }
         );
         var items = page.Entries.Select(it => FeedEntryResponse.Of(feed, it, language));

@@ -15,7 +15,8 @@ namespace NetworkBackend.Api.Intake;
 /// <summary>An imported update and an update of the centre that may be duplicates.</summary>
 internal sealed record MergeProposalResponse(UpdateId Update, UpdateId Into, DateTimeOffset At)
 {
-    public static MergeProposalResponse From(MergeProposal it) => new(it.Imported, it.Into, it.At);
+    public static MergeProposalResponse From(MergeProposal proposal) =>
+        new(proposal.Imported, proposal.Into, proposal.At);
 }
 
 internal sealed class IntakeEndpoints : IEndpoints

@@ -63,11 +63,11 @@ internal sealed record PageResponse(
         new(
             view.Id,
             [
-                .. view.Texts.Select(it => new TextRecord
+                .. view.Texts.Select(text => new TextRecord
                 {
-                    Language = it.Language,
-                    Title = it.Title,
-                    Body = it.Body,
+                    Language = text.Language,
+                    Title = text.Title,
+                    Body = text.Body,
                 }),
             ],
             view.Changed,

@@ -92,8 +92,8 @@ internal sealed record RecommendationStepResponse(
     string? Again
 )
 {
-    public static RecommendationStepResponse From(RecommendationEntry it) =>
-        new(it.Step, it.At, it.By, it.Text, it.Answer, DayAttribute.WriteOrNull(it.Again));
+    public static RecommendationStepResponse From(RecommendationEntry entry) =>
+        new(entry.Step, entry.At, entry.By, entry.Text, entry.Answer, DayAttribute.WriteOrNull(entry.Again));
 }
 
 /// <summary>A recommendation with what became of it.</summary>
@@ -114,15 +114,15 @@ internal sealed record RecommendationResponse(
     ImmutableArray<RecommendationStepResponse> History
 )
 {
-    public static RecommendationResponse From(RecommendationView it) =>
+    public static RecommendationResponse From(RecommendationView recommendation) =>
         new(
-            it.Number,
-            it.Written.Text,
-            it.Service,
-            it.Name,
-            it.Answer?.Answer,
-            DayAttribute.WriteOrNull(it.Again),
-            [.. it.History.Select(RecommendationStepResponse.From)]
+            recommendation.Number,
+            recommendation.Written.Text,
+            recommendation.Service,
+            recommendation.Name,
+            recommendation.Answer?.Answer,
+            DayAttribute.WriteOrNull(recommendation.Again),
+            [.. recommendation.History.Select(RecommendationStepResponse.From)]
         );
 }
 
@@ -139,6 +139,13 @@ internal sealed record RecommendationsResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
-    public static RecommendationsResponse From(RecommendationsView it) =>
-        new(it.Update, it.Owner, [.. it.Items.Select(RecommendationResponse.From)]) { Tag = EntityTag.Of(it.Version) };
+    public static RecommendationsResponse From(RecommendationsView recommendations) =>
+        new(
+            recommendations.Update,
+            recommendations.Owner,
+            [.. recommendations.Items.Select(RecommendationResponse.From)]
+        )
+        {
+            Tag = EntityTag.Of(recommendations.Version),
+        };
 }

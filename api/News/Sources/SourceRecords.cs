@@ -70,20 +70,20 @@ internal sealed record NewsSourceResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
-    public static NewsSourceResponse From(SourceView it) =>
+    public static NewsSourceResponse From(SourceView source) =>
         new(
-            Id: it.Id,
-            Centre: it.Centre,
-            Address: it.Address,
-            Label: it.Label,
-            Language: it.Language,
-            Held: it.IsHeld,
-            State: it.State,
-            Reason: it.Reason,
-            Registered: it.Registered
+            Id: source.Id,
+            Centre: source.Centre,
+            Address: source.Address,
+            Label: source.Label,
+            Language: source.Language,
+            Held: source.IsHeld,
+            State: source.State,
+            Reason: source.Reason,
+            Registered: source.Registered
         )
         {
-            Tag = EntityTag.Of(it.Version),
+            Tag = EntityTag.Of(source.Version),
         };
 }
 
@@ -113,20 +113,20 @@ internal sealed record SourceHealthResponse(
     ImmutableArray<DroppedItemResponse> Dropped
 )
 {
-    public static SourceHealthResponse From(SourceHealth it) =>
+    public static SourceHealthResponse From(SourceHealth health) =>
         new(
-            State: it.State,
-            LastAttempt: it.LastAttempt,
-            LastSuccess: it.LastSuccess,
-            LastError: it.LastError is { } error ? new(error.Code, error.Detail, error.At) : null,
-            Failures: it.Failures,
-            NextPoll: it.NextPoll,
-            Format: it.Format,
-            ItemsSeen: it.ItemsSeen,
-            ItemsNew: it.ItemsNew,
-            LastItem: it.LastItem,
-            UsualInterval: (long?)it.UsualInterval?.TotalSeconds,
-            Flaws: [.. it.Flaws.Select(flaw => new SourceFlawResponse(flaw.Code, flaw.Detail))],
-            Dropped: [.. it.Dropped.Select(item => new DroppedItemResponse(item.Link, item.Code))]
+            State: health.State,
+            LastAttempt: health.LastAttempt,
+            LastSuccess: health.LastSuccess,
+            LastError: health.LastError is { } error ? new(error.Code, error.Detail, error.At) : null,
+            Failures: health.Failures,
+            NextPoll: health.NextPoll,
+            Format: health.Format,
+            ItemsSeen: health.ItemsSeen,
+            ItemsNew: health.ItemsNew,
+            LastItem: health.LastItem,
+            UsualInterval: (long?)health.UsualInterval?.TotalSeconds,
+            Flaws: [.. health.Flaws.Select(flaw => new SourceFlawResponse(flaw.Code, flaw.Detail))],
+            Dropped: [.. health.Dropped.Select(item => new DroppedItemResponse(item.Link, item.Code))]
         );
 }

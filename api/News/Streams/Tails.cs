@@ -66,19 +66,19 @@ internal sealed class Tails(IGrainFactory grains, ILogger<Tail> log) : ISingleto
 
         public override async Task<ImmutableArray<Frame>> Read(long after, CancellationToken cancellation) =>
             [
-                .. (await grains.FeedQueries.Changed(feed, after, Batch, cancellation)).Select(it =>
-                    it.IsAway
+                .. (await grains.FeedQueries.Changed(feed, after, Batch, cancellation)).Select(change =>
+                    change.IsAway
                         ? Frame.From(
-                            it.Entry.Seq,
+                            change.Entry.Seq,
                             "gone",
-                            new RemovedEntry(it.Entry.Seq, it.Entry.Update),
-                            it.Entry.Update.Value
+                            new RemovedEntry(change.Entry.Seq, change.Entry.Update),
+                            change.Entry.Update.Value
                         )
                         : Frame.From(
-                            it.Entry.Seq,
+                            change.Entry.Seq,
                             "entry",
-                            FeedEntryResponse.Of(feed, it.Entry, language),
-                            it.Entry.Update.Value
+                            FeedEntryResponse.Of(feed, change.Entry, language),
+                            change.Entry.Update.Value
                         )
                 ),
             ];

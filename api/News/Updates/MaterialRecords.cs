@@ -19,8 +19,8 @@ internal sealed record MaterialRecord
 
     public Material ToMaterial() => new(Kind, ForWhom);
 
-    public static MaterialRecord? From(Material? it) =>
-        it is null ? null : new() { Kind = it.Kind, ForWhom = it.ForWhom };
+    public static MaterialRecord? From(Material? material) =>
+        material is null ? null : new() { Kind = material.Kind, ForWhom = material.ForWhom };
 }
 
 /// <summary>A change to what kind of material an update is.</summary>
@@ -64,14 +64,14 @@ internal sealed record MediaRecord
 
     public MediaLink ToLink() => new(Kind, Url, Seconds, Captions, MediaType, Bytes);
 
-    public static MediaRecord From(MediaLink it) =>
+    public static MediaRecord From(MediaLink link) =>
         new()
         {
-            Kind = it.Kind,
-            Url = it.Url,
-            Seconds = it.Seconds,
-            Captions = it.HasCaptions,
-            MediaType = it.MediaType,
-            Bytes = it.Length,
+            Kind = link.Kind,
+            Url = link.Url,
+            Seconds = link.Seconds,
+            Captions = link.HasCaptions,
+            MediaType = link.MediaType,
+            Bytes = link.Length,
         };
 }

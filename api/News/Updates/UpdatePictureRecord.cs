@@ -26,11 +26,11 @@ internal sealed record UpdatePictureRecord
             ? null
             :
             [
-                .. content.Pictures.Select(it => new UpdatePictureRecord
+                .. content.Pictures.Select(picture => new UpdatePictureRecord
                 {
-                    Id = it.Id,
-                    Caption = it.Caption,
-                    Credit = it.Credit,
+                    Id = picture.Id,
+                    Caption = picture.Caption,
+                    Credit = picture.Credit,
                 }),
             ];
 

@@ -26,13 +26,13 @@ internal sealed record ParticipantResponse(
     ImmutableArray<PeriodResponse> Periods
 )
 {
-    public static ParticipantResponse From(Participant it) =>
+    public static ParticipantResponse From(Participant participant) =>
         new(
-            it.Organisation,
-            it.Name,
-            EnumNames.Read<MemberKind>(it.Kind),
-            EnumNames.Read<MembershipRole>(it.Role),
-            [.. it.Periods.Select(period => new PeriodResponse(period.Since, period.Until))]
+            participant.Organisation,
+            participant.Name,
+            EnumNames.Read<MemberKind>(participant.Kind),
+            EnumNames.Read<MembershipRole>(participant.Role),
+            [.. participant.Periods.Select(period => new PeriodResponse(period.Since, period.Until))]
         );
 }
 
@@ -85,15 +85,15 @@ internal sealed record NetworkReportResponse(
         ListResponse<ParticipantResponse> page
     )
     {
-        var it = NetworkResponse.Of(network);
+        var response = NetworkResponse.Of(network);
         return new(
-            Id: it.Id,
-            Kind: it.Kind,
-            Name: it.Name,
-            Goals: it.Goals,
-            From: it.From,
-            To: it.To,
-            State: it.State,
+            Id: response.Id,
+            Kind: response.Kind,
+            Name: response.Name,
+            Goals: response.Goals,
+            From: response.From,
+            To: response.To,
+            State: response.State,
             ClosedAt: network.ClosedAt,
             Participants: new(
                 figures.Roles.Values.Sum(),

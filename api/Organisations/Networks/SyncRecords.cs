@@ -42,13 +42,13 @@ internal sealed record SyncedMemberResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Code
 )
 {
-    public static SyncedMemberResponse From(SyncedMember it) =>
+    public static SyncedMemberResponse From(SyncedMember member) =>
         new(
-            it.Member,
-            it.Result,
-            it.State == MembershipState.None ? null : it.State,
-            it.Role is null ? null : EnumNames.Read<MembershipRole>(it.Role),
-            it.Code
+            member.Member,
+            member.Result,
+            member.State == MembershipState.None ? null : member.State,
+            member.Role is null ? null : EnumNames.Read<MembershipRole>(member.Role),
+            member.Code
         );
 }
 

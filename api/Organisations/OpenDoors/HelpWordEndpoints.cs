@@ -56,17 +56,17 @@ internal sealed record HelpTargetRecord
             TextInEnglish
         );
 
-    public static HelpTargetRecord From(HelpTarget it) =>
+    public static HelpTargetRecord From(HelpTarget target) =>
         new()
         {
-            Kind = it.Kind,
-            Target = it.Target,
-            Title = it.Title,
-            Text = it.Text,
-            TitleInNynorsk = it.TitleInNynorsk,
-            TextInNynorsk = it.TextInNynorsk,
-            TitleInEnglish = it.TitleInEnglish,
-            TextInEnglish = it.TextInEnglish,
+            Kind = target.Kind,
+            Target = target.Target,
+            Title = target.Title,
+            Text = target.Text,
+            TitleInNynorsk = target.TitleInNynorsk,
+            TextInNynorsk = target.TextInNynorsk,
+            TitleInEnglish = target.TitleInEnglish,
+            TextInEnglish = target.TextInEnglish,
         };
 }
 
@@ -83,8 +83,8 @@ internal sealed record HelpEntryRecord
 
     public HelpEntry ToEntry() => new([.. Words.Select(it => it.Trim())], [.. LeadsTo.Select(it => it.ToTarget())]);
 
-    public static HelpEntryRecord From(HelpEntry it) =>
-        new() { Words = it.Words, LeadsTo = [.. it.LeadsTo.Select(HelpTargetRecord.From)] };
+    public static HelpEntryRecord From(HelpEntry entry) =>
+        new() { Words = entry.Words, LeadsTo = [.. entry.LeadsTo.Select(HelpTargetRecord.From)] };
 }
 
 /// <summary>The help words of the site.</summary>

@@ -102,5 +102,5 @@ internal sealed partial record HoursResponse(
         }.WithTextsOf(hours);
     }
 
-    private static string? Day(DateOnly? day) => day is { } it ? DayAttribute.Write(it) : null;
+    private static string? Day(DateOnly? day) => day is { } date ? DayAttribute.Write(date) : null;
 }

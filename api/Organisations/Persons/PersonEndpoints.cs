@@ -232,7 +232,7 @@ internal sealed record IdentityRequest
 /// <summary>A linked identity: the issuer, and when it was linked.</summary>
 internal sealed record IdentityResponse(string Issuer, DateTimeOffset Linked)
 {
-    public static IdentityResponse From(LinkedIdentity it) => new(it.Issuer, it.Linked);
+    public static IdentityResponse From(LinkedIdentity identity) => new(identity.Issuer, identity.Linked);
 }
 
 /// <summary>An organisation for which a person acts, and their role.</summary>

@@ -39,8 +39,8 @@ internal sealed record PersonRegistrationResponse(
     OrganisationId? Organisation
 )
 {
-    public static PersonRegistrationResponse From(PersonRegistration it) =>
-        new(it.Activity, it.Registration, it.Organisation);
+    public static PersonRegistrationResponse From(PersonRegistration registration) =>
+        new(registration.Activity, registration.Registration, registration.Organisation);
 }
 
 /// <summary>A field of a form.</summary>
@@ -58,12 +58,12 @@ internal sealed record UnsavedTextResponse(
     ImmutableArray<TypedFieldResponse> Fields
 )
 {
-    public static UnsavedTextResponse From(UnsavedText it) =>
+    public static UnsavedTextResponse From(UnsavedText text) =>
         new(
-            it.Organisation,
-            it.Page,
-            it.At,
-            [.. it.Fields.Select(field => new TypedFieldResponse(field.Name, field.Values))]
+            text.Organisation,
+            text.Page,
+            text.At,
+            [.. text.Fields.Select(field => new TypedFieldResponse(field.Name, field.Values))]
         );
 }
 

@@ -40,7 +40,7 @@ internal sealed record VerificationResponse(
             new(slice.Streams, slice.Events, slice.Texts),
             slice.From,
             slice.Next is { } next ? page.Next(next) : null,
-            slice.Broken is { } it ? new(it.Stream, it.Version, it.Position, it.Problem) : null,
+            slice.Broken is { } fault ? new(fault.Stream, fault.Version, fault.Position, fault.Problem) : null,
             slice.Left
         );
 }

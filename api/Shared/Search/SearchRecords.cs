@@ -24,22 +24,22 @@ internal sealed record FoundThingResponse(
     ImmutableArray<string> Topics
 )
 {
-    public static FoundThingResponse From(FoundThing it) =>
+    public static FoundThingResponse From(FoundThing found) =>
         new(
-            Kind: it.Kind,
-            Id: it.Id,
-            Url: ChangedThing.UrlOf(EnumNames.Of(it.Kind), it.Id),
-            Date: it.Date,
-            Language: it.Language,
-            Title: MarkedTextResponse.From(it.Title),
-            Snippet: MarkedTextResponse.From(it.Snippet),
-            Centres: it.Centres,
-            Members: it.Members,
-            Networks: it.Networks,
-            Topics: it.Topics
+            Kind: found.Kind,
+            Id: found.Id,
+            Url: ChangedThing.UrlOf(EnumNames.Of(found.Kind), found.Id),
+            Date: found.Date,
+            Language: found.Language,
+            Title: MarkedTextResponse.From(found.Title),
+            Snippet: MarkedTextResponse.From(found.Snippet),
+            Centres: found.Centres,
+            Members: found.Members,
+            Networks: found.Networks,
+            Topics: found.Topics
         )
         {
-            Warnings = DayWarning.From(it.Days),
+            Warnings = DayWarning.From(found.Days),
         };
 
     /// <summary>Of an activity or its announcement: the days that are cancelled or in doubt, if any.</summary>
@@ -50,8 +50,8 @@ internal sealed record FoundThingResponse(
 /// <summary>Plain text with the positions of the matching words, in UTF-16 code units.</summary>
 internal sealed record MarkedTextResponse(string Text, ImmutableArray<TextMarkResponse> Marks)
 {
-    public static MarkedTextResponse From(MarkedText it) =>
-        new(it.Text, [.. it.Marks.Select(mark => new TextMarkResponse(mark.Start, mark.Length))]);
+    public static MarkedTextResponse From(MarkedText text) =>
+        new(text.Text, [.. text.Marks.Select(mark => new TextMarkResponse(mark.Start, mark.Length))]);
 }
 
 /// <summary>A range of a text, in UTF-16 code units.</summary>

@@ -42,7 +42,7 @@ internal sealed class DayAttribute : RegularExpressionAttribute
 
     public static string Write(DateOnly day) => day.ToString(Format, CultureInfo.InvariantCulture);
 
-    public static string? WriteOrNull(DateOnly? day) => day is { } it ? Write(it) : null;
+    public static string? WriteOrNull(DateOnly? day) => day is { } date ? Write(date) : null;
 }
 
 /// <summary>A time of day in Norway, with hours and minutes.</summary>
@@ -187,16 +187,16 @@ internal sealed record WeeklyExceptionRecord
             OnClosedDays
         );
 
-    public static WeeklyExceptionRecord From(WeeklyException it) =>
+    public static WeeklyExceptionRecord From(WeeklyException exception) =>
         new()
         {
-            Date = DayAttribute.Write(it.Date),
-            Until = it.Until is { } last ? DayAttribute.Write(last) : null,
-            Times = [.. it.Times.Select(TimeOfDayRecord.From)],
-            AsUsual = it.AsUsual,
-            Reason = it.Reason,
-            OnClosedDays = it.OnClosedDays,
-            DespiteClosing = it.DespiteClosing,
+            Date = DayAttribute.Write(exception.Date),
+            Until = exception.Until is { } last ? DayAttribute.Write(last) : null,
+            Times = [.. exception.Times.Select(TimeOfDayRecord.From)],
+            AsUsual = exception.AsUsual,
+            Reason = exception.Reason,
+            OnClosedDays = exception.OnClosedDays,
+            DespiteClosing = exception.DespiteClosing,
         };
 }
 

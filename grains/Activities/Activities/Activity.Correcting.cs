@@ -35,8 +35,8 @@ internal sealed partial record Activity
     /// <summary>What has taken place stays as it was, apart from its words and its picture.</summary>
     private Decision<ActivityEvent> OnlyTextsOnceHeld(Decision<ActivityEvent> decision)
     {
-        var isCorrection = decision.Events.All(it =>
-            it is ActivityChanged changed
+        var isCorrection = decision.Events.All(change =>
+            change is ActivityChanged changed
             && changed.Rules == Rules
             && WithoutTexts(changed.Facts).Equals(WithoutTexts(Facts!))
         );

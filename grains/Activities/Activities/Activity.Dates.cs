@@ -99,34 +99,34 @@ internal sealed partial record Activity
         [
             .. Schedule
                 .ProgrammeFrom(starts)
-                .Select(it => new ProgrammeSession(
-                    new(it.Starts, null),
-                    new(it.Ends, null),
-                    it.Title,
-                    it.Track,
-                    it.Room,
-                    it.Speakers
+                .Select(session => new ProgrammeSession(
+                    new(session.Starts, null),
+                    new(session.Ends, null),
+                    session.Title,
+                    session.Track,
+                    session.Room,
+                    session.Speakers
                 )),
         ];
 
-    private ImmutableArray<DateOption> After(DatesOffered it) =>
+    private ImmutableArray<DateOption> After(DatesOffered offered) =>
         [
-            .. it.Dates.Select(date => new DateOption(
+            .. offered.Dates.Select(date => new DateOption(
                 date.Starts!.Value,
                 date.Ends!.Value,
                 Dates.FirstOrDefault(before => before.Starts == date.Starts)?.Suits ?? []
             )),
         ];
 
-    private ImmutableArray<DateOption> After(DatesAnswered it) =>
+    private ImmutableArray<DateOption> After(DatesAnswered answered) =>
         [
             .. Dates.Select(date =>
                 date with
                 {
                     Suits =
                     [
-                        .. date.Suits.Remove(it.Centre),
-                        .. it.Suiting.Contains(date.Starts) ? new[] { it.Centre } : [],
+                        .. date.Suits.Remove(answered.Centre),
+                        .. answered.Suiting.Contains(date.Starts) ? new[] { answered.Centre } : [],
                     ],
                 }
             ),

@@ -38,9 +38,9 @@ internal sealed partial record Activity
     /// <summary>Its removals. An unread reason is a text of its event, so it has an empty hash here.</summary>
     public ImmutableArray<RemovedNetwork> RemovalTasks() =>
         [
-            .. Removals.Select(it => new RemovedNetwork(
-                it.Network,
-                HasUnreadRemoval && it.Reason is not null ? "" : null
+            .. Removals.Select(removal => new RemovedNetwork(
+                removal.Network,
+                HasUnreadRemoval && removal.Reason is not null ? "" : null
             )),
         ];
 

@@ -250,12 +250,14 @@ internal sealed partial record Activity
     public IEnumerable<OrganisationId> Joining(ActivityEvent change) =>
         change switch
         {
-            ActivityProposed it => it.Facts.Profile.Partners.Select(partner => partner.Id).Append(it.Owner),
-            ActivityChanged it => it
+            ActivityProposed proposed => proposed
+                .Facts.Profile.Partners.Select(partner => partner.Id)
+                .Append(proposed.Owner),
+            ActivityChanged changed => changed
                 .Facts.Profile.Partners.Except(Facts!.Profile.Partners)
                 .Select(partner => partner.Id),
-            OrganisersInvited it => it.Centres,
-            OrganiserAccepted it => [it.Centre],
+            OrganisersInvited invited => invited.Centres,
+            OrganiserAccepted accepted => [accepted.Centre],
             ActivityConfirmed
             or RegistrationOpened
             or ActivityReshaped { To: not (ActivityShape.Cancelled or ActivityShape.Postponed) } => [Owner],

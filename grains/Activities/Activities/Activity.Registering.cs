@@ -272,13 +272,13 @@ internal sealed partial record Activity
     public Decision<ActivityEvent> Due(DateTimeOffset now)
     {
         List<ActivityEvent> events = [];
-        var it = this;
+        var activity = this;
         void Add(IEnumerable<ActivityEvent> changes)
         {
             foreach (var change in changes)
             {
                 events.Add(change);
-                it = it.With(change);
+                activity = activity.With(change);
             }
         }
 
@@ -290,24 +290,26 @@ internal sealed partial record Activity
         if (SharesUntil <= now && Halt == ActivityHalt.None && Phase < ActivityPhase.Held)
         {
             Add([new SharesReleased()]);
-            Add(it.FillFreeSeats(SeatCause.SharesReleased, now));
+            Add(activity.FillFreeSeats(SeatCause.SharesReleased, now));
         }
 
         if (IsRegistrationOpen)
         {
-            Add(it.ExpireDue(now));
+            Add(activity.ExpireDue(now));
         }
 
         if (ForgetAt <= now)
         {
             Add(
-                Halt == ActivityHalt.None ? [] : Changes(it.Seats, WithoutRegistrants(SeatAllocation.Nothing(it.Seats)))
+                Halt == ActivityHalt.None
+                    ? []
+                    : Changes(activity.Seats, WithoutRegistrants(SeatAllocation.Nothing(activity.Seats)))
             );
             Add([new RegistrantsForgotten()]);
         }
-        else if (!it.IsForgotten)
+        else if (!activity.IsForgotten)
         {
-            Add(Changes(it.Seats, Forgetting(SeatAllocation.Nothing(it.Seats), now)));
+            Add(Changes(activity.Seats, Forgetting(SeatAllocation.Nothing(activity.Seats), now)));
         }
 
         return events.Count == 0 ? Decision.AlreadySo : events.ToImmutableArray();
@@ -431,9 +433,9 @@ internal sealed partial record Activity
             .Where(it => it.IsActive)
             .Prepend(who)
             .ToArray()
-            .Aggregate(given, (so, it) =>
+            .Aggregate(given, (so, registration) =>
                 so.Put(
-                    it with
+                    registration with
                     {
                         State = RegistrationState.Cancelled,
                         OfferUntil = null,
@@ -452,17 +454,17 @@ internal sealed partial record Activity
         return
         [
             .. given
-                .Changed.Select(it => new SeatChange(
-                    it.Id,
-                    it.State,
-                    it.Mode,
-                    it.Cause,
-                    it.OfferUntil,
-                    it.ChooseUntil,
-                    Goes: before.Find(it.Id)!.Order != it.Order && gone.Add(it.Order),
-                    Left: it.Left,
-                    Party: before.Find(it.Id)!.Party == it.Party ? null : it.Party,
-                    Days: before.Find(it.Id)!.Days == it.Days ? null : it.Days
+                .Changed.Select(registration => new SeatChange(
+                    registration.Id,
+                    registration.State,
+                    registration.Mode,
+                    registration.Cause,
+                    registration.OfferUntil,
+                    registration.ChooseUntil,
+                    Goes: before.Find(registration.Id)!.Order != registration.Order && gone.Add(registration.Order),
+                    Left: registration.Left,
+                    Party: before.Find(registration.Id)!.Party == registration.Party ? null : registration.Party,
+                    Days: before.Find(registration.Id)!.Days == registration.Days ? null : registration.Days
                 ))
                 .Chunk(MostInOneEvent)
                 .Select(it => new SeatsChanged([.. it])),

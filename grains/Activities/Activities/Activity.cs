@@ -192,8 +192,8 @@ internal sealed partial record Activity
             ? null
             : registrations
                 .Select(Seats.Find)
-                .FirstOrDefault(it =>
-                    it
+                .FirstOrDefault(registration =>
+                    registration
                         is { State: RegistrationState.Registered or RegistrationState.Attended }
                             or { LeftAfterAttending: true }
                 )
@@ -238,112 +238,119 @@ internal sealed partial record Activity
     public Activity With(ActivityEvent change) =>
         change switch
         {
-            ActivityProposed it => None with
+            ActivityProposed proposed => None with
             {
                 Phase = ActivityPhase.Proposed,
-                Owner = it.Owner,
-                IsOfMember = it.OfMember is true,
-                Facts = it.Facts,
-                Format = it.Format,
-                Rules = it.Rules,
-                SharesUntil = it.Seats.SharesUntil,
-                Seats = Seats.None.Planned(it.Seats.Physical, it.Seats.Digital),
-                Created = it.At,
-                Changed = it.At,
+                Owner = proposed.Owner,
+                IsOfMember = proposed.OfMember is true,
+                Facts = proposed.Facts,
+                Format = proposed.Format,
+                Rules = proposed.Rules,
+                SharesUntil = proposed.Seats.SharesUntil,
+                Seats = Seats.None.Planned(proposed.Seats.Physical, proposed.Seats.Digital),
+                Created = proposed.At,
+                Changed = proposed.At,
                 Revision = 1,
             },
-            ActivityChanged it => (
-                Revised(it.At) with
+            ActivityChanged changed => (
+                Revised(changed.At) with
                 {
-                    Facts = it.Facts,
-                    Rules = it.Rules,
-                    Sequence = IsPublic && Moves(it.Facts) ? Sequence + 1 : Sequence,
-                    InvitedMembers = OrganiserList.MembersWith(it.Facts.Profile),
-                    TimesUnlisted = IsAnnounced && IsListed && it.Facts.IsUnlisted ? TimesUnlisted + 1 : TimesUnlisted,
-                    History = Schedule.HistoryAfter(it.Facts.Times, it.Facts.Programme, Format, it.At),
+                    Facts = changed.Facts,
+                    Rules = changed.Rules,
+                    Sequence = IsPublic && Moves(changed.Facts) ? Sequence + 1 : Sequence,
+                    InvitedMembers = OrganiserList.MembersWith(changed.Facts.Profile),
+                    TimesUnlisted =
+                        IsAnnounced && IsListed && changed.Facts.IsUnlisted ? TimesUnlisted + 1 : TimesUnlisted,
+                    History = Schedule.HistoryAfter(changed.Facts.Times, changed.Facts.Programme, Format, changed.At),
                 }
-            ).Announced(it.At),
-            OrganisersInvited it => this with { Others = Others.Invite(it.Centres), Revision = Revision + 1 },
-            MembersInvited it => this with
+            ).Announced(changed.At),
+            OrganisersInvited invited => this with { Others = Others.Invite(invited.Centres), Revision = Revision + 1 },
+            MembersInvited invited => this with
             {
-                InvitedMembers = InvitedMembers.Invite(it.Members, areMembers: true),
+                InvitedMembers = InvitedMembers.Invite(invited.Members, areMembers: true),
                 Revision = Revision + 1,
             },
-            MemberAnswered it => After(it),
-            OrganisationsNamed it => this with { Mentions = Mentions.Told(it.Organisations, it.Change) },
-            OrganisersTold it => this with { Unaware = [.. Unaware.Union(it.Organisers)] },
-            MentionAnswered it => After(it),
-            ActivityNetworkRemoved it => After(it),
+            MemberAnswered answered => After(answered),
+            OrganisationsNamed named => this with { Mentions = Mentions.Told(named.Organisations, named.Change) },
+            OrganisersTold told => this with { Unaware = [.. Unaware.Union(told.Organisers)] },
+            MentionAnswered answered => After(answered),
+            ActivityNetworkRemoved removed => After(removed),
             RemovalSeen => this with { HasUnreadRemoval = false },
-            OrganiserAccepted it => Answered(it.Centre, ConsentState.Accepted),
-            OrganiserDeclined it => Answered(it.Centre, ConsentState.Declined),
-            OrganiserWithdrew it => Answered(it.Centre, ConsentState.Withdrawn),
-            DatesOffered it => this with { Dates = After(it), Revision = Revision + 1 },
-            DatesAnswered it => this with { Dates = After(it), Revision = Revision + 1 },
-            ActivityConfirmed it => (
-                Revised(it.At) with
+            OrganiserAccepted accepted => Answered(accepted.Centre, ConsentState.Accepted),
+            OrganiserDeclined declined => Answered(declined.Centre, ConsentState.Declined),
+            OrganiserWithdrew withdrew => Answered(withdrew.Centre, ConsentState.Withdrawn),
+            DatesOffered offered => this with { Dates = After(offered), Revision = Revision + 1 },
+            DatesAnswered answered => this with { Dates = After(answered), Revision = Revision + 1 },
+            ActivityConfirmed confirmed => (
+                Revised(confirmed.At) with
                 {
                     Phase = ActivityPhase.Confirmed,
-                    IsQuiet = it.IsQuiet,
+                    IsQuiet = confirmed.IsQuiet,
                 }
-            ).Announced(it.At),
-            RegistrationOpened it => Revised(it.At) with { Phase = ActivityPhase.Open },
-            RegistrationClosed it => Revised(it.At) with { Phase = ActivityPhase.Confirmed },
-            ActivityHeld it => Revised(it.At) with
+            ).Announced(confirmed.At),
+            RegistrationOpened opened => Revised(opened.At) with { Phase = ActivityPhase.Open },
+            RegistrationClosed closed => Revised(closed.At) with { Phase = ActivityPhase.Confirmed },
+            ActivityHeld held => Revised(held.At) with
             {
                 Phase = Phase == ActivityPhase.Reported ? Phase : ActivityPhase.Held,
-                Counted = it.Counted ?? Counted,
-                AsksParticipants = AsksParticipants || it.AsksParticipants,
+                Counted = held.Counted ?? Counted,
+                AsksParticipants = AsksParticipants || held.AsksParticipants,
             },
-            ActivityCounted it => Revised(it.At) with
+            ActivityCounted counted => Revised(counted.At) with
             {
-                Counted = it.Counted,
-                CountedDays = it.Counted is { Physical: > 0 } or { Digital: > 0 }
-                    ? [.. CountedDays.Union([it.Day])]
-                    : CountedDays.Remove(it.Day),
+                Counted = counted.Counted,
+                CountedDays = counted.Counted is { Physical: > 0 } or { Digital: > 0 }
+                    ? [.. CountedDays.Union([counted.Day])]
+                    : CountedDays.Remove(counted.Day),
             },
-            ClosingOverruled { GoesOn: true } it => Revised(
-                it.At,
+            ClosingOverruled { GoesOn: true } overruled => Revised(
+                overruled.At,
                 Doubts with
                 {
-                    Overruled = Doubts.Overruled.Add(it.Closing),
+                    Overruled = Doubts.Overruled.Add(overruled.Closing),
                 }
             ),
-            ClosingOverruled it => Revised(it.At, Doubts with { Overruled = Doubts.Overruled.Remove(it.Closing) }),
-            ScheduleLost it => Revised(it.At, Doubts with { IsScheduleLost = true }),
-            ScheduleConfirmed it => Revised(it.At, Doubts with { IsScheduleLost = false }),
-            ActivityReported it => Revised(it.At) with { Phase = ActivityPhase.Reported },
-            ActivityReshaped it => (
-                Revised(it.At) with
+            ClosingOverruled overruled => Revised(
+                overruled.At,
+                Doubts with
                 {
-                    Halt = it.To switch
+                    Overruled = Doubts.Overruled.Remove(overruled.Closing),
+                }
+            ),
+            ScheduleLost lost => Revised(lost.At, Doubts with { IsScheduleLost = true }),
+            ScheduleConfirmed confirmed => Revised(confirmed.At, Doubts with { IsScheduleLost = false }),
+            ActivityReported reported => Revised(reported.At) with { Phase = ActivityPhase.Reported },
+            ActivityReshaped reshaped => (
+                Revised(reshaped.At) with
+                {
+                    Halt = reshaped.To switch
                     {
                         ActivityShape.Postponed => ActivityHalt.Postponed,
                         ActivityShape.Cancelled => ActivityHalt.Cancelled,
                         _ => ActivityHalt.None,
                     },
-                    Format = it.Format,
-                    ReasonHash = it.ReasonHash,
+                    Format = reshaped.Format,
+                    ReasonHash = reshaped.ReasonHash,
                     Facts = Facts! with
                     {
-                        Times = it.Times,
-                        Programme = it.Programme,
-                        MovedFrom = Schedule.MovedFromAfter(it.Times, it.Programme),
-                        SignUpUntil = it.SignUpUntil ?? Facts.SignUpUntil,
+                        Times = reshaped.Times,
+                        Programme = reshaped.Programme,
+                        MovedFrom = Schedule.MovedFromAfter(reshaped.Times, reshaped.Programme),
+                        SignUpUntil = reshaped.SignUpUntil ?? Facts.SignUpUntil,
                     },
                     Sequence = IsPublic ? Sequence + 1 : Sequence,
-                    Unanswered = it.Unanswered,
-                    Shapes = IsPublic ? Shapes.Add(new(it.To, it.At, it.ReasonHash)) : Shapes,
-                    Reshaping = IsPublic ? Reshaping.Of(this, it) : null,
-                    Unaware = it.Told ?? Unaware,
-                    History = Schedule.HistoryAfter(it.Times, it.Programme, Format, it.At),
+                    Unanswered = reshaped.Unanswered,
+                    Shapes = IsPublic ? Shapes.Add(new(reshaped.To, reshaped.At, reshaped.ReasonHash)) : Shapes,
+                    Reshaping = IsPublic ? Reshaping.Of(this, reshaped) : null,
+                    Unaware = reshaped.Told ?? Unaware,
+                    History = Schedule.HistoryAfter(reshaped.Times, reshaped.Programme, Format, reshaped.At),
                 }
-            ).Announced(it.At),
-            ActivityReasonCorrected it => Revised(it.At) with
+            ).Announced(reshaped.At),
+            ActivityReasonCorrected corrected => Revised(corrected.At) with
             {
-                ReasonHash = it.ReasonHash,
+                ReasonHash = corrected.ReasonHash,
                 Shapes = Shapes is [.. var earlier, var last]
-                    ? [.. earlier, last with { ReasonHash = it.ReasonHash }]
+                    ? [.. earlier, last with { ReasonHash = corrected.ReasonHash }]
                     : Shapes,
             },
             ActivityRedacted { Network: { } network } => WithoutReasonOf(network),
@@ -352,11 +359,11 @@ internal sealed partial record Activity
                 Redactions = Redactions + 1,
                 Removals = [.. Removals.Select(it => it with { Reason = null })],
             },
-            ReshapingSeen it => this with { Unaware = Unaware.Remove(it.Centre) },
-            SeatsPlanned it => Revised(it.At) with
+            ReshapingSeen seen => this with { Unaware = Unaware.Remove(seen.Centre) },
+            SeatsPlanned planned => Revised(planned.At) with
             {
-                Seats = Seats.Planned(it.Seats.Physical, it.Seats.Digital),
-                SharesUntil = it.Seats.SharesUntil,
+                Seats = Seats.Planned(planned.Seats.Physical, planned.Seats.Digital),
+                SharesUntil = planned.Seats.SharesUntil,
             },
             SharesReleased => this with
             {
@@ -364,47 +371,47 @@ internal sealed partial record Activity
                 SharesUntil = null,
                 Revision = Revision + 1,
             },
-            Registered it => this with
+            Registered registered => this with
             {
                 IsForgotten = false,
-                HasRepeatsToConvert = HasRepeatsToConvert || it.IsConcealed,
+                HasRepeatsToConvert = HasRepeatsToConvert || registered.IsConcealed,
                 Seats = Seats.Put(
                     new(
-                        it.Registration,
+                        registered.Registration,
                         Seats.NextOrder,
-                        it.Mode,
-                        it.Party,
-                        it.ShareOf,
-                        it.Waits ? RegistrationState.Waitlisted : RegistrationState.Registered,
+                        registered.Mode,
+                        registered.Party,
+                        registered.ShareOf,
+                        registered.Waits ? RegistrationState.Waitlisted : RegistrationState.Registered,
                         SeatCause.Free
                     )
                     {
-                        RepeatOf = it.RepeatOf,
-                        IsConcealed = it.IsConcealed,
-                        EnteredWith = it.EnteredWith,
-                        DuplicateOf = it.DuplicateOf is { } same ? Seats.Find(same)?.DuplicateOf ?? same : null,
+                        RepeatOf = registered.RepeatOf,
+                        IsConcealed = registered.IsConcealed,
+                        EnteredWith = registered.EnteredWith,
+                        DuplicateOf = registered.DuplicateOf is { } same ? Seats.Find(same)?.DuplicateOf ?? same : null,
                     }
                 ),
             },
-            SeatsChanged it => this with { Seats = it.Changes.Aggregate(Seats, After) },
-            ScheduleChanged it => this with
+            SeatsChanged changed => this with { Seats = changed.Changes.Aggregate(Seats, After) },
+            ScheduleChanged changed => this with
             {
-                Unaware = [.. Unaware.Union(it.Told)],
-                Revision = it.Revision,
-                Sequence = it.Sequence,
-                Changed = it.At,
+                Unaware = [.. Unaware.Union(changed.Told)],
+                Revision = changed.Revision,
+                Sequence = changed.Sequence,
+                Changed = changed.At,
             },
-            ParticipantsNotified it => this with
+            ParticipantsNotified notified => this with
             {
-                Seats = it.Registrations.Aggregate(Seats, (seats, id) => Notified(seats, id, it)),
+                Seats = notified.Registrations.Aggregate(Seats, (seats, id) => Notified(seats, id, notified)),
             },
-            RepeatsConverted it => this with
+            RepeatsConverted converted => this with
             {
-                Seats = it.Repeats.Aggregate(Seats, (seats, repeat) => Converted(seats, repeat, it.At)),
+                Seats = converted.Repeats.Aggregate(Seats, (seats, repeat) => Converted(seats, repeat, converted.At)),
                 HasRepeatsToConvert = false,
             },
             RegistrantsForgotten => this with { IsForgotten = true },
-            DoorLinkMade it => this with { Door = it.Key },
+            DoorLinkMade made => this with { Door = made.Key },
             DoorLinkWithdrawn => this with { Door = null },
             _ => this,
         };

@@ -78,15 +78,15 @@ internal static partial class ActivityAnnouncement
             { Reshaping: null } => null,
             { Halt: ActivityHalt.Cancelled } => words.IsCancelled,
             { Halt: ActivityHalt.Postponed } => words.IsPostponed,
-            { Reshaping: var it } => string.Join(
+            { Reshaping: var reshaping } => string.Join(
                 " ",
                 new[]
                 {
-                    it.IsResumed ? words.IsResumed : null,
-                    it.HasOtherFormat ? words.Became(of.Format) : null,
-                    it.IsMoved ? words.IsMoved : null,
-                    it.HasOtherPlace ? words.HasOtherPlace : null,
-                    it is { IsResumed: false, HasOtherFormat: false, IsMoved: false, HasOtherPlace: false }
+                    reshaping.IsResumed ? words.IsResumed : null,
+                    reshaping.HasOtherFormat ? words.Became(of.Format) : null,
+                    reshaping.IsMoved ? words.IsMoved : null,
+                    reshaping.HasOtherPlace ? words.HasOtherPlace : null,
+                    reshaping is { IsResumed: false, HasOtherFormat: false, IsMoved: false, HasOtherPlace: false }
                         ? words.HasOtherSeats
                         : null,
                 }.OfType<string>()

@@ -64,26 +64,35 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
     public string Act(string id, ActivityEvent change) =>
         change switch
         {
-            ActivityProposed it => $"proposed the activity {id} for {it.Owner}",
+            ActivityProposed proposed => $"proposed the activity {id} for {proposed.Owner}",
             ActivityChanged => $"changed the details of the activity {id}",
-            OrganisersInvited it => $"invited {Actor.And(it.Centres)} to co-organise the activity {id}",
-            OrganiserAccepted it => $"accepted for {it.Centre} to co-organise the activity {id}",
-            OrganiserDeclined it => $"declined for {it.Centre} to co-organise the activity {id}",
-            OrganiserWithdrew it => $"withdrew {it.Centre} as organiser of the activity {id}",
-            MembersInvited it => $"invited {Actor.And(it.Members)} to co-organise the activity {id} as partners",
-            MemberAnswered { Consent: ConsentState.Accepted } it => Act(id, new OrganiserAccepted(it.Member)),
-            MemberAnswered { Consent: ConsentState.Declined } it => Act(id, new OrganiserDeclined(it.Member)),
-            MemberAnswered it => $"withdrew {it.Member} as partner of the activity {id}",
-            ActivityNetworkRemoved it => $"removed the activity {id} from the network {it.Network}",
+            OrganisersInvited invited => $"invited {Actor.And(invited.Centres)} to co-organise the activity {id}",
+            OrganiserAccepted accepted => $"accepted for {accepted.Centre} to co-organise the activity {id}",
+            OrganiserDeclined declined => $"declined for {declined.Centre} to co-organise the activity {id}",
+            OrganiserWithdrew withdrew => $"withdrew {withdrew.Centre} as organiser of the activity {id}",
+            MembersInvited invited =>
+                $"invited {Actor.And(invited.Members)} to co-organise the activity {id} as partners",
+            MemberAnswered { Consent: ConsentState.Accepted } answered => Act(
+                id,
+                new OrganiserAccepted(answered.Member)
+            ),
+            MemberAnswered { Consent: ConsentState.Declined } answered => Act(
+                id,
+                new OrganiserDeclined(answered.Member)
+            ),
+            MemberAnswered answered => $"withdrew {answered.Member} as partner of the activity {id}",
+            ActivityNetworkRemoved removed => $"removed the activity {id} from the network {removed.Network}",
             RemovalSeen => $"read why the activity {id} was removed from its network",
-            OrganisersTold it => $"told {Actor.And(it.Organisers)} of a change to the activity {id}",
-            OrganisationsNamed { Change: not null } it =>
-                $"told {Actor.And(it.Organisations)} of a change to the activity {id} in its house",
-            OrganisationsNamed it => $"named {Actor.And(it.Organisations)} as partner or host of the activity {id}",
-            MentionAnswered { Agrees: true } it => $"agreed for {it.Organisation} to be named by the activity {id}",
-            MentionAnswered it => $"declined for {it.Organisation} to be named by the activity {id}",
+            OrganisersTold told => $"told {Actor.And(told.Organisers)} of a change to the activity {id}",
+            OrganisationsNamed { Change: not null } named =>
+                $"told {Actor.And(named.Organisations)} of a change to the activity {id} in its house",
+            OrganisationsNamed named =>
+                $"named {Actor.And(named.Organisations)} as partner or host of the activity {id}",
+            MentionAnswered { Agrees: true } answered =>
+                $"agreed for {answered.Organisation} to be named by the activity {id}",
+            MentionAnswered answered => $"declined for {answered.Organisation} to be named by the activity {id}",
             DatesOffered => $"offered dates for the activity {id}",
-            DatesAnswered it => $"answered for {it.Centre} about the dates of the activity {id}",
+            DatesAnswered answered => $"answered for {answered.Centre} about the dates of the activity {id}",
             ActivityConfirmed => $"confirmed the activity {id}",
             RegistrationOpened => $"opened the registration for the activity {id}",
             RegistrationClosed => $"closed the registration for the activity {id}",
@@ -96,27 +105,31 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             ActivityReported => $"reported the activity {id}",
             ActivityReshaped { To: ActivityShape.Postponed } => $"postponed the activity {id}",
             ActivityReshaped { To: ActivityShape.Cancelled } => $"cancelled the activity {id}",
-            ActivityReshaped it => $"made the activity {id} {it.To.Word()}",
+            ActivityReshaped reshaped => $"made the activity {id} {reshaped.To.Word()}",
             ActivityReasonCorrected => $"corrected the reason for the last change of the activity {id}",
-            ReshapingSeen it => $"saw for {it.Centre} that the format or schedule of the activity {id} has changed",
+            ReshapingSeen seen => $"saw for {seen.Centre} that the format or schedule of the activity {id} has changed",
             SeatsPlanned => $"changed the seats of the activity {id}",
             SharesReleased => $"released the reserved shares of seats of the activity {id}",
-            Registered { Waits: true } it => $"put {it.Registration} on the waiting list of the activity {id}",
-            Registered it => $"registered {it.Registration} for the activity {id}",
-            SeatsChanged { Door: { } door, Changes: [var it] } =>
-                $"{(it.State == RegistrationState.Attended ? "recorded" : "took back")} the attendance of {it.Registration} at the activity {id}, with the link for the door that {door.MadeBy} made",
-            SeatsChanged { Changes: [var it] } => $"changed the registration {it.Registration} for the activity {id}",
-            SeatsChanged it => $"changed {it.Changes.Length} registrations for the activity {id}",
+            Registered { Waits: true } registered =>
+                $"put {registered.Registration} on the waiting list of the activity {id}",
+            Registered registered => $"registered {registered.Registration} for the activity {id}",
+            SeatsChanged { Door: { } door, Changes: [var seatChange] } =>
+                $"{(seatChange.State == RegistrationState.Attended ? "recorded" : "took back")} the attendance of {seatChange.Registration} at the activity {id}, with the link for the door that {door.MadeBy} made",
+            SeatsChanged { Changes: [var seatChange] } =>
+                $"changed the registration {seatChange.Registration} for the activity {id}",
+            SeatsChanged changed => $"changed {changed.Changes.Length} registrations for the activity {id}",
             RegistrantsForgotten => $"erased the names of the participants of the activity {id}",
             ActivityRedacted { Network: { } network } => $"read why the network {network} removed the activity {id}",
             ActivityRedacted => $"erased earlier texts of the activity {id}",
             ActivityMessageSent => $"sent a message to the participants of the activity {id}",
             DoorLinkMade => $"made a link for the door of the activity {id}",
             DoorLinkWithdrawn => $"withdrew the link for the door of the activity {id}",
-            PrivateLinkShown it => $"saw the private link of {it.Registration} for the activity {id}",
-            PrivateLinkReplaced it => $"replaced the private link of {it.Registration} for the activity {id}",
+            PrivateLinkShown shown => $"saw the private link of {shown.Registration} for the activity {id}",
+            PrivateLinkReplaced replaced =>
+                $"replaced the private link of {replaced.Registration} for the activity {id}",
             ScheduleChanged => $"changed what applies to the coming days of the activity {id}",
-            ParticipantsNotified it => $"notified {it.Registrations.Length} of the participants of the activity {id}",
+            ParticipantsNotified notified =>
+                $"notified {notified.Registrations.Length} of the participants of the activity {id}",
             ParticipantContacted => $"contacted a participant of the activity {id}",
             RepeatsConverted => $"made the repeated sign-ups for the activity {id} registrations of their own",
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
@@ -143,16 +156,16 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
     public ActivityEvent Shown(ActivityEvent change) =>
         change switch
         {
-            ActivityProposed it => it with { Facts = it.Facts with { Meeting = null } },
-            ActivityChanged it => it with { Facts = it.Facts with { Meeting = null } },
+            ActivityProposed proposed => proposed with { Facts = proposed.Facts with { Meeting = null } },
+            ActivityChanged changed => changed with { Facts = changed.Facts with { Meeting = null } },
             _ => change,
         };
 
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<Activity, ActivityEvent> happened) =>
         happened.Change switch
         {
-            OrganiserDeclined it => happened.After.Parties.Append(it.Centre),
-            OrganiserWithdrew it => happened.After.Parties.Append(it.Centre),
+            OrganiserDeclined declined => happened.After.Parties.Append(declined.Centre),
+            OrganiserWithdrew withdrew => happened.After.Parties.Append(withdrew.Centre),
             Registered
             or SeatsChanged
             or DoorLinkMade
@@ -160,7 +173,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             or PrivateLinkShown
             or PrivateLinkReplaced => happened.After.Organisers,
             ParticipantsNotified or ParticipantContacted or RepeatsConverted => happened.After.Organisers,
-            MemberAnswered it => happened.After.Parties.Union([it.Member]),
+            MemberAnswered answered => happened.After.Parties.Union([answered.Member]),
             ActivityNetworkRemoved or ActivityRedacted { Network: not null } => [happened.After.Owner],
             _ => happened.After.Parties,
         };
@@ -220,14 +233,24 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         ];
 
     /// <summary>The public change events: what the activity is, its state, and whether it is full. Never that somebody registered.</summary>
-    private static IEnumerable<Statement> Change(AppliedEvent<Activity, ActivityEvent> it)
+    private static IEnumerable<Statement> Change(AppliedEvent<Activity, ActivityEvent> applied)
     {
-        if (it is { Before.IsListed: true, After.IsListed: false })
+        if (applied is { Before.IsListed: true, After.IsListed: false })
         {
-            return [PublicChanges.Of("activity.changed", "activity", it.Id, it.After.Revision, it.At, deleted: true)];
+            return
+            [
+                PublicChanges.Of(
+                    "activity.changed",
+                    "activity",
+                    applied.Id,
+                    applied.After.Revision,
+                    applied.At,
+                    deleted: true
+                ),
+            ];
         }
 
-        var type = it.Change switch
+        var type = applied.Change switch
         {
             ActivityConfirmed => "activity.confirmed",
             RegistrationOpened => "activity.opened",
@@ -241,15 +264,15 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             or OrganiserAccepted
             or OrganiserWithdrew => "activity.changed",
             ScheduleChanged or RegistrationClosed => "activity.changed",
-            MentionAnswered when it.Before.Revision != it.After.Revision => "activity.changed",
+            MentionAnswered when applied.Before.Revision != applied.After.Revision => "activity.changed",
             ActivityCounted or ClosingOverruled or ScheduleLost or ScheduleConfirmed => "activity.changed",
             MemberAnswered or ActivityNetworkRemoved => "activity.changed",
-            _ when it.Before.State != it.After.State => "activity.changed",
+            _ when applied.Before.State != applied.After.State => "activity.changed",
             _ => null,
         };
-        return type is null || !it.After.IsListed
+        return type is null || !applied.After.IsListed
             ? []
-            : [PublicChanges.Of(type, "activity", it.Id, it.After.Revision, it.At)];
+            : [PublicChanges.Of(type, "activity", applied.Id, applied.After.Revision, applied.At)];
     }
 
     private static (PictureId?, PictureAudience) PictureOf(Activity activity) =>

@@ -187,11 +187,11 @@ internal static class ActivityDraft
     )
     {
         var sessions = ImmutableArray.CreateBuilder<ShownSession>();
-        foreach (var it in programme)
+        foreach (var session in programme)
         {
-            var (from, notFrom) = Oslo.InstantOf(it.Starts);
-            var (to, notTo) = Oslo.InstantOf(it.Ends);
-            string?[] lines = [it.Title, it.Track, it.Room, .. it.Speakers.Select(who => who.Role)];
+            var (from, notFrom) = Oslo.InstantOf(session.Starts);
+            var (to, notTo) = Oslo.InstantOf(session.Ends);
+            string?[] lines = [session.Title, session.Track, session.Room, .. session.Speakers.Select(who => who.Role)];
             if (
                 (
                     notFrom
@@ -208,7 +208,7 @@ internal static class ActivityDraft
                 return ([], refusal);
             }
 
-            sessions.Add(new(from!.Value, to!.Value, it.Title, it.Track, it.Room, it.Speakers));
+            sessions.Add(new(from!.Value, to!.Value, session.Title, session.Track, session.Room, session.Speakers));
         }
 
         return ([.. sessions.OrderBy(it => it.Starts).ThenBy(it => it.Track, StringComparer.Ordinal)], null);

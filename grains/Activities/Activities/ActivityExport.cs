@@ -12,12 +12,12 @@ internal sealed class ActivityExport(HistoricalStates<Activity, ActivityEvent> a
         activities.Slice(
             range,
             it => it.IsListed && it.Facts is not { Profile.Title: "" },
-            async it =>
+            async past =>
                 ActivityViews.Of(
-                    new(it.Id),
-                    it.Then,
-                    it.Then.ReasonHash is { } reason
-                        ? (await store.ReadTexts(it.Stream, [reason], cancellation)).GetValueOrDefault(reason)?.Body
+                    new(past.Id),
+                    past.Then,
+                    past.Then.ReasonHash is { } reason
+                        ? (await store.ReadTexts(past.Stream, [reason], cancellation)).GetValueOrDefault(reason)?.Body
                         : null,
                     Caller.Public
                 ),

@@ -41,9 +41,9 @@ internal sealed partial class ActivityGrain
         {
             var decision = activity.RenewAnswers(resumed, renewed, Clock.Now());
             var changes = decision.Events.OfType<SeatsChanged>().SelectMany(it => it.Changes).ToArray();
-            var marks = changes.Select(it =>
+            var marks = changes.Select(change =>
                 Statement.Of(
-                    $"UPDATE registrant SET renewed_until = {it.OfferUntil ?? it.ChooseUntil} WHERE registration = {it.Registration.Value}"
+                    $"UPDATE registrant SET renewed_until = {change.OfferUntil ?? change.ChooseUntil} WHERE registration = {change.Registration.Value}"
                 )
             );
 

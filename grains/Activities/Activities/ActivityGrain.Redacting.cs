@@ -14,8 +14,8 @@ internal sealed partial class ActivityGrain
         await EraseEarlier(
             command,
             await ChecksFor(command.By, [], cancellation),
-            it =>
-                (it.ForOrganisers(command.By) ?? CommandTextFields.RedactionReason.Check(reason)) is { } refusal
+            activity =>
+                (activity.ForOrganisers(command.By) ?? CommandTextFields.RedactionReason.Check(reason)) is { } refusal
                     ? refusal
                     : Decision.AlreadySo,
             reason,

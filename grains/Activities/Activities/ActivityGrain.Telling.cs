@@ -29,8 +29,9 @@ internal sealed partial class ActivityGrain
         var outcome = await RecordChecked(
             command,
             await ChecksFor(command.By, [], cancellation),
-            it =>
-                it.SendMessage(command.By, message.Body, message.Hash, Clock.Now())
+            activity =>
+                activity
+                    .SendMessage(command.By, message.Body, message.Hash, Clock.Now())
                     .Unless(CommandTextFields.Message.Check(text)),
             extras,
             cancellation

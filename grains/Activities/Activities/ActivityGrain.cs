@@ -95,30 +95,32 @@ internal sealed partial class ActivityGrain(
     {
         await Journal.Settled(cancellation);
         ForgetIfUnknown();
-        var it = Journal.Durable.State;
-        return it.Hidden(by) is { } hidden ? hidden : ActivityViews.Of(Id, it, await Reason(it, cancellation), by);
+        var activity = Journal.Durable.State;
+        return activity.Hidden(by) is { } hidden
+            ? hidden
+            : ActivityViews.Of(Id, activity, await Reason(activity, cancellation), by);
     }
 
     public async Task<Outcome<ActivityAccount>> Account(Caller by, CancellationToken cancellation)
     {
         ForgetIfUnknown();
-        var it = Journal.Durable.State;
-        if (it.Hidden(by) is { } hidden)
+        var activity = Journal.Durable.State;
+        if (activity.Hidden(by) is { } hidden)
         {
             return hidden;
         }
 
-        var reasons = it.Shapes.IsEmpty
+        var reasons = activity.Shapes.IsEmpty
             ? ImmutableDictionary<string, StoredText>.Empty
             : await store.ReadTexts(
                 Journal.Stream,
-                [.. it.Shapes.Select(shape => shape.ReasonHash).Distinct()],
+                [.. activity.Shapes.Select(shape => shape.ReasonHash).Distinct()],
                 cancellation
             );
         return new ActivityAccount(
-            ActivityViews.Of(Id, it, await Reason(it, cancellation), by),
+            ActivityViews.Of(Id, activity, await Reason(activity, cancellation), by),
             [
-                .. it.Shapes.Select(shape => new PastShape(
+                .. activity.Shapes.Select(shape => new PastShape(
                     shape.To,
                     shape.At,
                     reasons.GetValueOrDefault(shape.ReasonHash)?.Body

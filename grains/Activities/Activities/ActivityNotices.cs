@@ -11,37 +11,37 @@ internal static class ActivityNotices
     /// An invitation notifies the invited centres, an answer the other organisers, and a confirmation or change of format or schedule all of them, including
     /// the centre that made it.
     /// </summary>
-    public static IEnumerable<Statement> Of(AppliedEvent<Activity, ActivityEvent> it)
+    public static IEnumerable<Statement> Of(AppliedEvent<Activity, ActivityEvent> applied)
     {
-        return it.Change switch
+        return applied.Change switch
         {
             OrganisersInvited invited => Notify("activity.invited", invited.Centres),
             OrganiserAccepted answer => Notify(
                 "activity.accepted",
-                it.After.Organisers.Where(centre => centre != answer.Centre)
+                applied.After.Organisers.Where(centre => centre != answer.Centre)
             ),
             MembersInvited invited => Notify("activity.invited", invited.Members),
-            MemberAnswered { Consent: ConsentState.Accepted } => Notify("activity.accepted", it.After.Organisers),
+            MemberAnswered { Consent: ConsentState.Accepted } => Notify("activity.accepted", applied.After.Organisers),
             OrganiserDeclined or MemberAnswered { Consent: ConsentState.Declined } => Notify(
                 "activity.declined",
-                it.After.Organisers
+                applied.After.Organisers
             ),
-            OrganiserWithdrew or MemberAnswered => Notify("activity.left", it.After.Organisers),
-            OrganisationsNamed { Change: null } named when it.After.IsListed => Notify(
+            OrganiserWithdrew or MemberAnswered => Notify("activity.left", applied.After.Organisers),
+            OrganisationsNamed { Change: null } named when applied.After.IsListed => Notify(
                 "activity.named",
                 named.Organisations
             ),
-            OrganisationsNamed host when it.After.IsListed => Notify("activity.reshaped", host.Organisations),
+            OrganisationsNamed host when applied.After.IsListed => Notify("activity.reshaped", host.Organisations),
             OrganisersTold { HasNewTitle: true } told => Notify("activity.reshaped", told.Organisers),
             MentionAnswered { Agrees: false } answer
-                when it.After.OrganiserList.ConsentOf(answer.Organisation) is null => Notify(
+                when applied.After.OrganiserList.ConsentOf(answer.Organisation) is null => Notify(
                 "activity.left",
-                it.After.Organisers
+                applied.After.Organisers
             ),
-            ActivityConfirmed => Notify("activity.confirmed", it.After.Parties),
+            ActivityConfirmed => Notify("activity.confirmed", applied.After.Parties),
             ActivityReshaped or ScheduleChanged { IsCorrection: false } => Notify(
                 "activity.reshaped",
-                it.After.Parties
+                applied.After.Parties
             ),
             _ => [],
         };
@@ -50,7 +50,7 @@ internal static class ActivityNotices
             recipients.Select(centre =>
                 Statement.Of(
                     $"""
-                    INSERT INTO activity_notice (centre, seq, type, activity, at) VALUES ({centre.Value}, {EventPosition.OfThisEvent}, {type}, {it.Id}, {it.At})
+                    INSERT INTO activity_notice (centre, seq, type, activity, at) VALUES ({centre.Value}, {EventPosition.OfThisEvent}, {type}, {applied.Id}, {applied.At})
                     """
                 )
             );

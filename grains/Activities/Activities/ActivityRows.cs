@@ -24,11 +24,11 @@ internal static class ActivityRows
     {
         IEnumerable<(RegistrationId Id, string? Type)> notices = happened.Change switch
         {
-            ParticipantsNotified it => it.Registrations.Select(id => (id, (string?)"activity.reshaped")),
+            ParticipantsNotified notified => notified.Registrations.Select(id => (id, (string?)"activity.reshaped")),
             ActivityReshaped { IsCompared: false } when happened.Before.IsPublic => happened
                 .Before.Seats.All.Values.Where(it => it is { IsActive: true, GetsNotices: true })
                 .Select(it => (it.Id, (string?)"activity.reshaped")),
-            SeatsChanged { IsMailed: false } it => it
+            SeatsChanged { IsMailed: false } changed => changed
                 .Changes.Where(change =>
                     change.Cause != SeatCause.Reshaped && happened.After.Seats.Find(change.Registration)!.GetsNotices
                 )
@@ -75,18 +75,20 @@ internal static class ActivityRows
         };
 
     /// <summary>A registration updates two columns only, so that its cost does not depend on the activity's size.</summary>
-    private static Statement Row(AppliedEvent<Activity, ActivityEvent> it)
+    private static Statement Row(AppliedEvent<Activity, ActivityEvent> applied)
     {
-        var after = it.After;
+        var after = applied.After;
         var pools = JournalJson.Write(PoolViews.Of(after));
         var ends = after.Times.Ends
             ?? (Period.TryParse(after.Times.Period, out var period) ? period.Ends : Dated(after.Times));
-        return it.Change is Registered or SeatsChanged
-            ? Statement.Of($"UPDATE activity_row SET state = {after.State.Word()}, pools = {pools} WHERE id = {it.Id}")
+        return applied.Change is Registered or SeatsChanged
+            ? Statement.Of(
+                $"UPDATE activity_row SET state = {after.State.Word()}, pools = {pools} WHERE id = {applied.Id}"
+            )
             : Statement.Of(
                 $"""
                 INSERT INTO activity_row (id, revision, state, owner, facts, format, rules, others, pools, dated, created, changed, sequence, reason_hash, ends, history)
-                VALUES ({it.Id}, {after.Revision}, {after.State.Word()}, {after.Owner.Value}, {JournalJson.Write(
+                VALUES ({applied.Id}, {after.Revision}, {after.State.Word()}, {after.Owner.Value}, {JournalJson.Write(
                     after.Facts
                 )}, {after.Format.Word()},
                   {JournalJson.Write(after.Rules)}, {JournalJson.Write(after.Others)}, {pools}, {Dated(
@@ -100,18 +102,18 @@ internal static class ActivityRows
             );
     }
 
-    private static IEnumerable<Statement> Labels(AppliedEvent<Activity, ActivityEvent> it)
+    private static IEnumerable<Statement> Labels(AppliedEvent<Activity, ActivityEvent> applied)
     {
-        var (was, now) = (LabelsOf(it.Before), LabelsOf(it.After));
+        var (was, now) = (LabelsOf(applied.Before), LabelsOf(applied.After));
         return was.SetEquals(now)
             ? []
             :
             [
-                Statement.Of($"DELETE FROM activity_label WHERE activity = {it.Id}"),
+                Statement.Of($"DELETE FROM activity_label WHERE activity = {applied.Id}"),
                 .. now.Order()
                     .Select(label =>
                         Statement.Of(
-                            $"INSERT INTO activity_label (kind, value, dated, activity) VALUES ({label.Kind}, {label.Value}, {label.Dated}, {it.Id})"
+                            $"INSERT INTO activity_label (kind, value, dated, activity) VALUES ({label.Kind}, {label.Value}, {label.Dated}, {applied.Id})"
                         )
                     ),
             ];

@@ -49,34 +49,34 @@ internal static class ActivityViews
             Declined = of.Mentions.Declined,
         };
 
-    public static RegistrationView Of(Versioned<Activity> of, Registration it, Registrant? who = null) =>
+    public static RegistrationView Of(Versioned<Activity> of, Registration registration, Registrant? who = null) =>
         new(
-            Id: it.Id,
+            Id: registration.Id,
             Version: of.Version,
-            State: it.State,
-            Mode: it.Mode,
-            Party: it.Party,
-            ShareOf: it.ShareOf,
-            Place: of.State.Seats.PlaceOf(it),
-            OfferExpires: it.State == RegistrationState.Offered ? it.OfferUntil : null,
-            ChooseUntil: it.ChooseUntil,
-            Cause: it.Cause,
+            State: registration.State,
+            Mode: registration.Mode,
+            Party: registration.Party,
+            ShareOf: registration.ShareOf,
+            Place: of.State.Seats.PlaceOf(registration),
+            OfferExpires: registration.State == RegistrationState.Offered ? registration.OfferUntil : null,
+            ChooseUntil: registration.ChooseUntil,
+            Cause: registration.Cause,
             Person: who is { IsEntered: false } ? who.Person : null,
             Organisation: who?.Organisation
         )
         {
             Details = who?.Details,
-            Days = of.State.DaysOf(it),
+            Days = of.State.DaysOf(registration),
             ActivityState = of.State.State,
-            Changed = it.Changed,
-            IsMuted = it.RepeatOf is not null,
+            Changed = registration.Changed,
+            IsMuted = registration.RepeatOf is not null,
             HasTooFewDays =
-                (it.State == RegistrationState.Attended || it.LeftAfterAttending)
-                && of.State.CannotCertify(it.Id) is not null,
+                (registration.State == RegistrationState.Attended || registration.LeftAfterAttending)
+                && of.State.CannotCertify(registration.Id) is not null,
             MustChoose =
-                it.ChooseUntil is not null
-                && (it.State == RegistrationState.Offered || of.State.Unanswered == Unanswered.Release),
-            Meeting = it
+                registration.ChooseUntil is not null
+                && (registration.State == RegistrationState.Offered || of.State.Unanswered == Unanswered.Release),
+            Meeting = registration
                 is { Mode: AttendanceMode.Digital, State: RegistrationState.Registered or RegistrationState.Attended }
                 ? of.State.Facts?.Meeting
                 : null,

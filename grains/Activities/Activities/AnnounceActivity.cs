@@ -64,17 +64,17 @@ internal sealed record AnnounceActivity(ImmutableArray<OrganisationId> Joined, I
             : null;
 
     private static (string, string?, string, ActivityKind, string?, string?, NetworkId?, string) WordsOf(
-        ActivityProfile it
+        ActivityProfile profile
     ) =>
         (
-            it.Title,
-            it.Summary,
-            it.Language,
-            it.Kind,
-            it.Url,
-            it.Price,
-            it.Network,
-            string.Join(' ', it.Topics.AddRange(it.Tags ?? []))
+            profile.Title,
+            profile.Summary,
+            profile.Language,
+            profile.Kind,
+            profile.Url,
+            profile.Price,
+            profile.Network,
+            string.Join(' ', profile.Topics.AddRange(profile.Tags ?? []))
         );
 
     /// <summary>The end of registration needs no new text: the announcement already says that it closes at the start.</summary>

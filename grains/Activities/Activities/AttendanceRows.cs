@@ -12,18 +12,18 @@ internal static class AttendanceRows
 {
     public const string Table = "attendance";
 
-    public static IEnumerable<Statement> Of(AppliedEvent<Activity, ActivityEvent> it)
+    public static IEnumerable<Statement> Of(AppliedEvent<Activity, ActivityEvent> applied)
     {
-        OrganisationId[] organisers = it.After.Phase >= ActivityPhase.Held ? [.. it.After.Centres] : [];
-        var had = it.Before.Phase >= ActivityPhase.Held ? it.Before.Centres : [];
+        OrganisationId[] organisers = applied.After.Phase >= ActivityPhase.Held ? [.. applied.After.Centres] : [];
+        var had = applied.Before.Phase >= ActivityPhase.Held ? applied.Before.Centres : [];
         return !organisers.SequenceEqual(had)
                 ?
                 [
-                    Statement.Of($"DELETE FROM attendance WHERE activity = {it.Id}"),
-                    .. organisers.Select(centre => Row(it.Id, it.After, centre, organisers.Length > 1)),
+                    Statement.Of($"DELETE FROM attendance WHERE activity = {applied.Id}"),
+                    .. organisers.Select(centre => Row(applied.Id, applied.After, centre, organisers.Length > 1)),
                 ]
-            : organisers.Length > 0 && Counts.Of(it.After) is var counts && counts != Counts.Of(it.Before)
-                ? [Update(it.Id, counts)]
+            : organisers.Length > 0 && Counts.Of(applied.After) is var counts && counts != Counts.Of(applied.Before)
+                ? [Update(applied.Id, counts)]
             : [];
     }
 

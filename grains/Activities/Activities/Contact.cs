@@ -55,12 +55,12 @@ internal static class Contact
     }
 
     /// <summary>The same details, however a spreadsheet program has formatted them.</summary>
-    public static RegistrantDetails InOneForm(RegistrantDetails it) =>
-        it with
+    public static RegistrantDetails InOneForm(RegistrantDetails details) =>
+        details with
         {
-            Email = it.Email is null ? null : Address(it.Email),
-            Phone = it.Phone is null || Digits(it.Phone).Length == 0 ? it.Phone : Digits(it.Phone),
-            Note = it.Note?.Trim().ReplaceLineEndings("\n"),
+            Email = details.Email is null ? null : Address(details.Email),
+            Phone = details.Phone is null || Digits(details.Phone).Length == 0 ? details.Phone : Digits(details.Phone),
+            Note = details.Note?.Trim().ReplaceLineEndings("\n"),
         };
 
     /// <summary>True if the e-mail address is another one, or was added or removed.</summary>

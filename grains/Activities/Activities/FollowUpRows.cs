@@ -13,17 +13,19 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
     {
         return happened.Change switch
         {
-            ParticipantsNotified it => it.Registrations.Select(id => Add(id, FollowUpKind.Change)),
-            Registered { DuplicateOf: { } first } it =>
+            ParticipantsNotified notified => notified.Registrations.Select(id => Add(id, FollowUpKind.Change)),
+            Registered { DuplicateOf: { } first } registered =>
             [
                 Add(first, FollowUpKind.Duplicate),
-                Add(it.Registration, FollowUpKind.Duplicate),
+                Add(registered.Registration, FollowUpKind.Duplicate),
             ],
-            RepeatsConverted it => it.Repeats.Select(repeat => Add(repeat.Registration, FollowUpKind.Converted)),
-            ParticipantContacted it =>
+            RepeatsConverted converted => converted.Repeats.Select(repeat =>
+                Add(repeat.Registration, FollowUpKind.Converted)
+            ),
+            ParticipantContacted contacted =>
             [
                 Statement.Of(
-                    $"DELETE FROM follow_up WHERE activity = {happened.Id} AND registration = {it.Registration.Value} AND kind = {it.Kind.Word()}"
+                    $"DELETE FROM follow_up WHERE activity = {happened.Id} AND registration = {contacted.Registration.Value} AND kind = {contacted.Kind.Word()}"
                 ),
             ],
             RegistrantsForgotten => [Statement.Of($"DELETE FROM follow_up WHERE activity = {happened.Id}")],

@@ -106,7 +106,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         };
 
     /// <summary>What an organisation sent about a participant, for comparison when it sends them again.</summary>
-    public SentParticipant Sent(NewRegistration it) => SentParticipant.Of(it, Digest);
+    public SentParticipant Sent(NewRegistration registration) => SentParticipant.Of(registration, Digest);
 
     /// <summary>What the own link shows. Anybody can have signed up in the person's name, so it leaves out what an organiser's list has added.</summary>
     public Registrant ForOwnLink(Registrant who) =>
@@ -196,8 +196,9 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
             View,
             cancellation
         );
-        bool IsSame(RegistrantDetails it) =>
-            Contact.Normal(details.Email is null ? it with { Email = null } : it) == Contact.Normal(details);
+        bool IsSame(RegistrantDetails registrantDetails) =>
+            Contact.Normal(details.Email is null ? registrantDetails with { Email = null } : registrantDetails)
+            == Contact.Normal(details);
         return
         [
             .. found

@@ -247,11 +247,11 @@ internal sealed record Schedule(
         DateTimeOffset from,
         DateTimeOffset to
     ) =>
-        sessions.Select(it =>
-            it with
+        sessions.Select(session =>
+            session with
             {
-                Starts = Oslo.Moved(it.Starts, from, to),
-                Ends = Oslo.Moved(it.Ends, from, to),
+                Starts = Oslo.Moved(session.Starts, from, to),
+                Ends = Oslo.Moved(session.Ends, from, to),
             }
         );
 
@@ -316,9 +316,9 @@ internal sealed record Schedule(
         }
 
         var remaining = Meetings.RemoveRange(held);
-        var moves = remaining.Select(it => new DayMove(
-            it.Day,
-            new(Oslo.Moved(it.Starts, remaining[0].Starts, starts), null)
+        var moves = remaining.Select(day => new DayMove(
+            day.Day,
+            new(Oslo.Moved(day.Starts, remaining[0].Starts, starts), null)
         ));
         return WithDaysMoved([.. moves], now);
     }

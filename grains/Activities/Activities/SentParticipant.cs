@@ -29,23 +29,23 @@ internal sealed record SentParticipant(
     /// <summary>Without the answers, which not every list has.</summary>
     private const int Fields = 8;
 
-    public static SentParticipant Of(NewRegistration it, Func<string, string> digest)
+    public static SentParticipant Of(NewRegistration registration, Func<string, string> digest)
     {
         string Part(string field, string? value) =>
             string.IsNullOrWhiteSpace(value) ? Nothing : digest($"sent {field}\n{value}")[..Digits];
-        it = it with { Details = Contact.InOneForm(it.Details!) };
+        registration = registration with { Details = Contact.InOneForm(registration.Details!) };
         return new(
-            NameOf(it.Details!.Name!, digest),
-            Part("email", it.Details.Email),
-            Part("phone", it.Details.Phone),
-            Part("note", it.Details.Note),
-            Part("organisation", it.Organisation?.Value),
-            Part("mode", it.Mode.ToString()),
-            Part("party", it.Party.ToString(CultureInfo.InvariantCulture)),
-            Part("share", it.ShareOf?.Value),
-            Part("food", it.Details.Answers?.Food),
-            Part("overnight", it.Details.Answers?.Overnight?.ToString()),
-            Part("transport", it.Details.Answers?.Transport)
+            NameOf(registration.Details!.Name!, digest),
+            Part("email", registration.Details.Email),
+            Part("phone", registration.Details.Phone),
+            Part("note", registration.Details.Note),
+            Part("organisation", registration.Organisation?.Value),
+            Part("mode", registration.Mode.ToString()),
+            Part("party", registration.Party.ToString(CultureInfo.InvariantCulture)),
+            Part("share", registration.ShareOf?.Value),
+            Part("food", registration.Details.Answers?.Food),
+            Part("overnight", registration.Details.Answers?.Overnight?.ToString()),
+            Part("transport", registration.Details.Answers?.Transport)
         );
     }
 
@@ -80,12 +80,12 @@ internal sealed record SentParticipant(
             details.ExternalId
         )
         {
-            Answers = details.Answers is not { } it
+            Answers = details.Answers is not { } answers
                 ? null
                 : new(
-                    Food == now.Food ? it.Food : null,
-                    Overnight == now.Overnight ? it.Overnight : null,
-                    Transport == now.Transport ? it.Transport : null
+                    Food == now.Food ? answers.Food : null,
+                    Overnight == now.Overnight ? answers.Overnight : null,
+                    Transport == now.Transport ? answers.Transport : null
                 ),
         };
 
@@ -101,12 +101,12 @@ internal sealed record SentParticipant(
             null
         )
         {
-            Answers = details.Answers is not { } it
+            Answers = details.Answers is not { } answers
                 ? null
                 : new(
-                    Food == now.Food ? null : it.Food,
-                    Overnight == now.Overnight ? null : it.Overnight,
-                    Transport == now.Transport ? null : it.Transport
+                    Food == now.Food ? null : answers.Food,
+                    Overnight == now.Overnight ? null : answers.Overnight,
+                    Transport == now.Transport ? null : answers.Transport
                 ),
         };
 

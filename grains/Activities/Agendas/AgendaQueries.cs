@@ -44,10 +44,10 @@ internal sealed class AgendaQueries(
         return
         [
             .. (await copy.Current(cancellation))
-                .Activities.Where(it =>
-                    it.HasCentre
-                    && it.Ends > now
-                    && it.View.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full
+                .Activities.Where(activity =>
+                    activity.HasCentre
+                    && activity.Ends > now
+                    && activity.View.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full
                 )
                 .Select(it => it.View.Profile.Place)
                 .OfType<string>()
@@ -124,10 +124,10 @@ internal sealed class AgendaQueries(
     }
 
     public async Task<Outcome<OfferingCalendar>> Calendar(OfferingId id, CancellationToken cancellation) =>
-        await (await GrainFactory.Offering(id).Get(Caller.Public, cancellation)).Then(async it =>
+        await (await GrainFactory.Offering(id).Get(Caller.Public, cancellation)).Then(async offering =>
         {
             var sources = await copy.Current(cancellation);
-            return CalendarSeries.Of(sources.Placed(it), sources.ActivitiesOf[it.Owner], clock.GetUtcNow());
+            return CalendarSeries.Of(sources.Placed(offering), sources.ActivitiesOf[offering.Owner], clock.GetUtcNow());
         });
 
     public async Task<PlaceDoubt> CheckPlace(Location location, string? place, CancellationToken cancellation)

@@ -73,9 +73,9 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
         var offerings = found.IsEmpty ? [] : await Offerings(Of(PublicOfferings, "o.id", dates.Keys), cancellation);
         return
         [
-            .. offerings.Select(it => new PlacedOffering(it, sources.Placed(it).House)
+            .. offerings.Select(offering => new PlacedOffering(offering, sources.Placed(offering).House)
             {
-                Dropped = dates[it.Id.Value],
+                Dropped = dates[offering.Id.Value],
             }),
         ];
     }
@@ -170,14 +170,14 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
         var current = found.ToDictionary(it => it.Id);
         return
         [
-            .. occurrences.Select(it =>
-                it.Activity is { } activity && current.TryGetValue(activity.Id.Value, out var row)
-                    ? it with
+            .. occurrences.Select(occurrence =>
+                occurrence.Activity is { } activity && current.TryGetValue(activity.Id.Value, out var row)
+                    ? occurrence with
                     {
                         Activity = activity with { Pools = row.Pools, Reason = row.Reason },
-                        Reason = it is { IsCancelled: true, Reason: not null } ? row.Reason : it.Reason,
+                        Reason = occurrence is { IsCancelled: true, Reason: not null } ? row.Reason : occurrence.Reason,
                     }
-                    : it
+                    : occurrence
             ),
         ];
     }

@@ -98,6 +98,7 @@ internal static class ScheduleComparison
             later.Place is not null && earlier.Profile.Place != later.Profile.Place && earlier.Place != later.Place;
         return hasNewAddress || hasOtherTown;
 
-        static bool IsKnown(PlacedActivity it) => it.Place.House is not null || it.View.Profile.Location is not null;
+        static bool IsKnown(PlacedActivity activity) =>
+            activity.Place.House is not null || activity.View.Profile.Location is not null;
     }
 }

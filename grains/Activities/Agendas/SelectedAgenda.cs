@@ -63,10 +63,12 @@ internal sealed class SelectedAgenda(
                 ? page.Items
                 :
                 [
-                    .. page.Items.Select(it =>
-                        it with
+                    .. page.Items.Select(occurrence =>
+                        occurrence with
                         {
-                            IsRemote = it.Activity is { } activity ? remote.Contains(activity.Id) : it.Place.IsOnline,
+                            IsRemote = occurrence.Activity is { } activity
+                                ? remote.Contains(activity.Id)
+                                : occurrence.Place.IsOnline,
                         }
                     ),
                 ],
@@ -236,9 +238,9 @@ internal sealed class SelectedAgenda(
     {
         var ends = Oslo.EndOf(selection.Until);
         var later = activities
-            .Where(it =>
-                it.Starts >= ends
-                && it.View.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full
+            .Where(activity =>
+                activity.Starts >= ends
+                && activity.View.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full
             )
             .OrderBy(it => new AgendaCursor(it.Starts, it.View.Id.Value), Agenda.Order)
             .Take(selection.LaterActivities);

@@ -218,31 +218,31 @@ internal sealed record Evaluation
     public Evaluation With(EvaluationEvent change) =>
         change switch
         {
-            EvaluationPlanned it => this with
+            EvaluationPlanned planned => this with
             {
-                Questions = it.Questions,
-                Until = it.Until,
-                HiddenBelow = it.HiddenBelow,
+                Questions = planned.Questions,
+                Until = planned.Until,
+                HiddenBelow = planned.HiddenBelow,
                 Version = Version + 1,
             },
-            EvaluationAnswered it => this with
+            EvaluationAnswered answered => this with
             {
                 Answered = Answered + 1,
-                Tallies = it.Answers.Aggregate(Tallies, (all, answer) =>
+                Tallies = answered.Answers.Aggregate(Tallies, (all, answer) =>
                     all.SetItem(answer.Key, TallyOf(answer.Key).With(answer))
                 ),
             },
-            EvaluationClosed it => this with
+            EvaluationClosed closed => this with
             {
                 IsClosed = true,
-                HiddenBelow = it.HiddenBelow ?? HiddenBelow,
+                HiddenBelow = closed.HiddenBelow ?? HiddenBelow,
                 Version = Version + 1,
             },
-            EvaluationRedacted it => this with
+            EvaluationRedacted redacted => this with
             {
-                Redacted = Redacted.AddRange(it.Hashes),
-                Shortened = it.Replacement is null ? Shortened : Shortened.AddRange(it.Hashes),
-                Tallies = Tallies.ToImmutableDictionary(tally => tally.Key, tally => tally.Value.With(it)),
+                Redacted = Redacted.AddRange(redacted.Hashes),
+                Shortened = redacted.Replacement is null ? Shortened : Shortened.AddRange(redacted.Hashes),
+                Tallies = Tallies.ToImmutableDictionary(tally => tally.Key, tally => tally.Value.With(redacted)),
                 Version = Version + 1,
             },
             _ => this,
@@ -269,18 +269,24 @@ internal sealed record Evaluation
                 : answer.TextHash is null && answer.Value >= 1 && answer.Value <= question.Highest
         );
 
-    private static EvaluationQuestion? QuestionOf(PlannedQuestion it, string language) =>
-        (CommonQuestions.Find(it.Key), it) switch
+    private static EvaluationQuestion? QuestionOf(PlannedQuestion question, string language) =>
+        (CommonQuestions.Find(question.Key), question) switch
         {
             ({ } common, { Options.IsEmpty: true })
-                when (it.Kind ?? common.Kind) == common.Kind && (it.Text is null || it.Text == common.In(language)) =>
-                new(common.Key, common.Kind, common.In(language), [], true),
+                when (question.Kind ?? common.Kind) == common.Kind
+                    && (question.Text is null || question.Text == common.In(language)) => new(
+                common.Key,
+                common.Kind,
+                common.In(language),
+                [],
+                true
+            ),
             (null, { Kind: { } kind, Text: { } text })
-                when IdShape.IsSlug(it.Key) && OneLine.Is(text) && AreOptions(kind, it.Options) => new(
-                it.Key,
+                when IdShape.IsSlug(question.Key) && OneLine.Is(text) && AreOptions(kind, question.Options) => new(
+                question.Key,
                 kind,
                 text.Trim(),
-                it.Options,
+                question.Options,
                 false
             ),
             _ => null,

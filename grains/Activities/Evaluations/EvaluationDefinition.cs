@@ -30,7 +30,7 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
         change switch
         {
             EvaluationPlanned => $"planned the evaluation of the activity {id}",
-            EvaluationCodesMade it => $"created {it.Count} codes for the evaluation of the activity {id}",
+            EvaluationCodesMade made => $"created {made.Count} codes for the evaluation of the activity {id}",
             EvaluationAnswered => $"answered the evaluation of the activity {id}",
             EvaluationClosed => $"closed the evaluation of the activity {id}",
             EvaluationRedacted { Replacement: not null } =>
@@ -44,7 +44,11 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
         change switch
         {
             EvaluationAnswered => new EvaluationAnswered([]),
-            EvaluationRedacted it => it with { Hashes = [], Replacement = it.Replacement is null ? null : "" },
+            EvaluationRedacted redacted => redacted with
+            {
+                Hashes = [],
+                Replacement = redacted.Replacement is null ? null : "",
+            },
             _ => change,
         };
 
@@ -62,30 +66,33 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
         ];
 
     /// <summary>The public change events: the questions, and the end of the evaluation. Never that somebody answered.</summary>
-    private static ImmutableArray<Statement> Change(AppliedEvent<Evaluation, EvaluationEvent> it) =>
-        it.Change switch
+    private static ImmutableArray<Statement> Change(AppliedEvent<Evaluation, EvaluationEvent> applied) =>
+        applied.Change switch
         {
             EvaluationPlanned { IsPublic: true } =>
             [
-                PublicChanges.Of("evaluation.changed", "evaluation", it.Id, it.After.Version, it.At),
+                PublicChanges.Of("evaluation.changed", "evaluation", applied.Id, applied.After.Version, applied.At),
             ],
             EvaluationClosed { IsPublic: true } =>
             [
-                PublicChanges.Of("evaluation.closed", "evaluation", it.Id, it.After.Version, it.At),
+                PublicChanges.Of("evaluation.closed", "evaluation", applied.Id, applied.After.Version, applied.At),
             ],
             _ => [],
         };
 
     /// <summary>The results for comparisons between activities: common questions with a scale that have enough answers.</summary>
-    private static IEnumerable<Statement> Results(AppliedEvent<Evaluation, EvaluationEvent> it, DateTimeOffset dated) =>
-        from question in it.After.Questions
+    private static IEnumerable<Statement> Results(
+        AppliedEvent<Evaluation, EvaluationEvent> applied,
+        DateTimeOffset dated
+    ) =>
+        from question in applied.After.Questions
         where question is { IsCommon: true, Kind: QuestionKind.Scale }
-        let tally = it.After.Shown(question.Key)
+        let tally = applied.After.Shown(question.Key)
         where tally is not null
         select Statement.Of(
             $"""
             INSERT INTO evaluation_result (question, dated, activity, answered, counts)
-            VALUES ({question.Key}, {dated}, {it.Id}, {(long)tally.Answered}, {JournalJson.Write(tally.Counts)})
+            VALUES ({question.Key}, {dated}, {applied.Id}, {(long)tally.Answered}, {JournalJson.Write(tally.Counts)})
             """
         );
 }

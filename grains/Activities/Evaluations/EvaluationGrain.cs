@@ -116,10 +116,10 @@ internal sealed class EvaluationGrain(
     {
         await Journal.Settled(cancellation);
         var standing = await Standing(by, cancellation);
-        var it = Journal.Durable.State;
+        var evaluation = Journal.Durable.State;
         return !standing.Succeeded ? standing.Refusal
-            : it.Hidden(standing.Value) is { } hidden ? hidden
-            : await Results(it, standing.Value.IsOrganiser, cancellation);
+            : evaluation.Hidden(standing.Value) is { } hidden ? hidden
+            : await Results(evaluation, standing.Value.IsOrganiser, cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<string>>> HandOutCodes(
@@ -133,9 +133,10 @@ internal sealed class EvaluationGrain(
             ? activity.Refusal
             : await Shown(
                 command,
-                (it, standing) =>
-                    it.PlanUsual(standing, activity.Value, Clock.Now())
-                        .Then(events => it.With(events).MakeCodes(standing, count)),
+                (evaluation, standing) =>
+                    evaluation
+                        .PlanUsual(standing, activity.Value, Clock.Now())
+                        .Then(events => evaluation.With(events).MakeCodes(standing, count)),
                 AppendExtras.None,
                 cancellation
             );

@@ -262,28 +262,35 @@ internal sealed partial record Offering
     public Offering With(OfferingEvent change) =>
         change switch
         {
-            OfferingWritten it => WithHistory(this with { Owner = it.Owner, Facts = it.Facts, Changed = it.At }),
-            OfferingMoved it => WithHistory(this with { State = it.To, Changed = it.At }),
-            OfferingChecked it => this with { Facts = Facts! with { Checked = it.On } },
-            OfferingCounted it => this with
+            OfferingWritten written => WithHistory(
+                this with
+                {
+                    Owner = written.Owner,
+                    Facts = written.Facts,
+                    Changed = written.At,
+                }
+            ),
+            OfferingMoved moved => WithHistory(this with { State = moved.To, Changed = moved.At }),
+            OfferingChecked offeringChecked => this with { Facts = Facts! with { Checked = offeringChecked.On } },
+            OfferingCounted counted => this with
             {
                 Counts =
                 [
                     .. Counts
-                        .Where(one => one.Day != it.Day)
-                        .Concat(it.People is { } people ? [new(it.Day, people)] : [])
+                        .Where(one => one.Day != counted.Day)
+                        .Concat(counted.People is { } people ? [new(counted.Day, people)] : [])
                         .OrderBy(one => one.Day),
                 ],
             },
-            OfferingHostNamed it => this with { Mentions = Mentions.Told([it.Centre], it.Change) },
-            OfferingHostAnswered it => this with
+            OfferingHostNamed named => this with { Mentions = Mentions.Told([named.Centre], named.Change) },
+            OfferingHostAnswered answered => this with
             {
-                Mentions = Mentions.Answer(it.Centre, it.Agrees),
-                Changed = Mentions.IsChangedBy(it.Centre, it.Agrees) ? it.At : Changed,
+                Mentions = Mentions.Answer(answered.Centre, answered.Agrees),
+                Changed = Mentions.IsChangedBy(answered.Centre, answered.Agrees) ? answered.At : Changed,
             },
-            OfferingTidied it => this with { Facts = Facts! with { Times = Facts.Times.KeptOn(it.On) } },
-            OfferingNetworkRemoved it => After(it),
-            OfferingRemovalSeen it => this with { RemovedFrom = RemovedFrom.WithoutReason(it.Network) },
+            OfferingTidied tidied => this with { Facts = Facts! with { Times = Facts.Times.KeptOn(tidied.On) } },
+            OfferingNetworkRemoved removed => After(removed),
+            OfferingRemovalSeen seen => this with { RemovedFrom = RemovedFrom.WithoutReason(seen.Network) },
             _ => this,
         };
 

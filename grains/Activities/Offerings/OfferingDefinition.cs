@@ -47,29 +47,31 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             OfferingMoved => $"ended the offering {id}",
             OfferingChecked => $"checked the offering {id}",
             OfferingCounted => $"counted who came to the offering {id}",
-            OfferingHostNamed { Change: not null } it =>
-                $"told {it.Centre} of a change to the offering {id} in its house",
-            OfferingHostNamed it => $"named the house of {it.Centre} for the offering {id}",
-            OfferingHostAnswered { Agrees: true } it => $"agreed for {it.Centre} to house the offering {id}",
-            OfferingHostAnswered it => $"declined for {it.Centre} to house the offering {id}",
+            OfferingHostNamed { Change: not null } named =>
+                $"told {named.Centre} of a change to the offering {id} in its house",
+            OfferingHostNamed named => $"named the house of {named.Centre} for the offering {id}",
+            OfferingHostAnswered { Agrees: true } answered =>
+                $"agreed for {answered.Centre} to house the offering {id}",
+            OfferingHostAnswered answered => $"declined for {answered.Centre} to house the offering {id}",
             OfferingTidied => $"forgot past exceptions of the offering {id}",
-            OfferingNetworkRemoved it => $"removed the offering {id} from the network {it.Network}",
-            OfferingRemovalSeen it => $"read why the network {it.Network} removed the offering {id}",
+            OfferingNetworkRemoved removed => $"removed the offering {id} from the network {removed.Network}",
+            OfferingRemovalSeen seen => $"read why the network {seen.Network} removed the offering {id}",
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Offering, OfferingEvent> it) => [it.After.Owner];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Offering, OfferingEvent> applied) =>
+        [applied.After.Owner];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Offering, OfferingEvent> it)
+    public ImmutableArray<Statement> Rows(AppliedEvent<Offering, OfferingEvent> applied)
     {
-        var (id, after) = (it.Id, it.After);
+        var (id, after) = (applied.Id, applied.After);
         var droppedUntil = after.Dropped.Max(date => (DateTimeOffset?)date.Ends);
         return
         [
             Statement.Of(
                 $"""
                 INSERT INTO offering_row (id, version, owner, state, members_of, facts, counts, changed, dropped, dropped_until)
-                VALUES ({id}, {it.Version}, {after.Owner.Value}, {after.State.ToString()}, {MembersOf(
+                VALUES ({id}, {applied.Version}, {after.Owner.Value}, {after.State.ToString()}, {MembersOf(
                     after
                 )}, {JournalJson.Write(after.Facts)},
                   {JournalJson.Write(after.Counts)}, {after.Changed}, {JournalJson.Write(
@@ -79,11 +81,11 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
                 counts = excluded.counts, changed = excluded.changed, dropped = excluded.dropped, dropped_until = excluded.dropped_until
                 """
             ),
-            .. Change(it),
-            .. Host(it),
+            .. Change(applied),
+            .. Host(applied),
             .. after.RemovedFrom.Rows($"offering/v:{id}", id, after.Owner, after.Owner),
-            .. SearchDocument.Rows($"offering/v:{id}", id, Sheet(it.Before), Sheet(after)),
-            .. Deadlines.Of($"offering/v:{id}", it.Before.Facts?.Times.ForgetsAt, after.Facts!.Times.ForgetsAt),
+            .. SearchDocument.Rows($"offering/v:{id}", id, Sheet(applied.Before), Sheet(after)),
+            .. Deadlines.Of($"offering/v:{id}", applied.Before.Facts?.Times.ForgetsAt, after.Facts!.Times.ForgetsAt),
         ];
     }
 
@@ -106,14 +108,14 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
         of.MembersOf.IsEmpty ? "" : $",{string.Join(',', of.MembersOf.Select(it => it.Value))},";
 
     /// <summary>What readers are told: everybody, or the members of each network. How many came is not among it.</summary>
-    private static IEnumerable<Statement> Change(AppliedEvent<Offering, OfferingEvent> it)
+    private static IEnumerable<Statement> Change(AppliedEvent<Offering, OfferingEvent> applied)
     {
-        if (it.Change is OfferingCounted or OfferingHostNamed or OfferingRemovalSeen)
+        if (applied.Change is OfferingCounted or OfferingHostNamed or OfferingRemovalSeen)
         {
             yield break;
         }
 
-        var (before, after) = (it.Before.Readers, it.After.Readers);
+        var (before, after) = (applied.Before.Readers, applied.After.Readers);
         foreach (var network in before.Union(after))
         {
             var isGone = !after.Contains(network);
@@ -124,8 +126,16 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
                 false => "offering.published",
             };
             yield return network is { } members
-                ? PublicChanges.OfMembers(members.Value, type, "offering", it.Id, it.Version, it.At, isGone)
-                : PublicChanges.Of(type, "offering", it.Id, it.Version, it.At, isGone);
+                ? PublicChanges.OfMembers(
+                    members.Value,
+                    type,
+                    "offering",
+                    applied.Id,
+                    applied.Version,
+                    applied.At,
+                    isGone
+                )
+                : PublicChanges.Of(type, "offering", applied.Id, applied.Version, applied.At, isGone);
         }
     }
 

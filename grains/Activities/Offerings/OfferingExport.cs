@@ -15,17 +15,17 @@ internal sealed class OfferingExport(
         offerings.Slice(
             range,
             it => it.IsPublic,
-            async it =>
+            async past =>
             {
-                var texts = await store.ReadTexts(it.Stream, [.. OfferingTexts.In(it.Now.Facts!)], cancellation);
+                var texts = await store.ReadTexts(past.Stream, [.. OfferingTexts.In(past.Now.Facts!)], cancellation);
                 return new OfferingView(
-                    new(it.Id),
-                    it.Version,
-                    it.Then.Owner,
-                    it.Then.State,
-                    OfferingTexts.Whole(it.Now.Facts!, hash => texts.GetValueOrDefault(hash)),
-                    it.Then.Changed,
-                    OfferingCounts.Years(it.Then.Counts, Oslo.DayOf(clock.GetUtcNow())),
+                    new(past.Id),
+                    past.Version,
+                    past.Then.Owner,
+                    past.Then.State,
+                    OfferingTexts.Whole(past.Now.Facts!, hash => texts.GetValueOrDefault(hash)),
+                    past.Then.Changed,
+                    OfferingCounts.Years(past.Then.Counts, Oslo.DayOf(clock.GetUtcNow())),
                     []
                 );
             },

@@ -54,11 +54,11 @@ internal sealed partial class OfferingGrain(
         OfferingFacts facts,
         CancellationToken cancellation
     ) =>
-        await Current(cancellation) is not { } it
+        await Current(cancellation) is not { } current
             ? OfferingRefusals.NotFound
             : await Write(
                 command,
-                it.State.Owner,
+                current.State.Owner,
                 facts,
                 (now, hashed) => now.ChangeSeries(command.By, hashed, Clock.GetUtcNow()),
                 cancellation
@@ -116,9 +116,10 @@ internal sealed partial class OfferingGrain(
                 {
                     Times = facts.Times with { Exceptions = stored.Times.Exceptions },
                 },
-                (it, hashed) =>
-                    it.ChangeSeries(command.By, hashed, now)
-                        .Then(events => it.With(events).Move(command.By, OfferingState.Published, now)),
+                (offering, hashed) =>
+                    offering
+                        .ChangeSeries(command.By, hashed, now)
+                        .Then(events => offering.With(events).Move(command.By, OfferingState.Published, now)),
                 cancellation
             );
     }
@@ -132,8 +133,9 @@ internal sealed partial class OfferingGrain(
                 {
                     Texts = [new("nb", ErasedTexts.Untitled, reason)],
                 },
-                (it, hashed) =>
-                    it.Redact(command.By, hashed, Clock.GetUtcNow())
+                (offering, hashed) =>
+                    offering
+                        .Redact(command.By, hashed, Clock.GetUtcNow())
                         .Unless(CommandTextFields.RedactionReason.Check(reason)),
                 cancellation
             );
@@ -241,9 +243,9 @@ internal sealed partial class OfferingGrain(
         await Record(command, it => it.Check(command.By, Today), cancellation);
 
     public async Task<Outcome<OfferingView>> Get(Caller by, CancellationToken cancellation) =>
-        await Current(cancellation) is { } it
-        && (it.State.IsSeenBy(by) || it.State.IsSeenBy(by, await IsMember(it.State, by, cancellation)))
-            ? await View(it, by, cancellation)
+        await Current(cancellation) is { } current
+        && (current.State.IsSeenBy(by) || current.State.IsSeenBy(by, await IsMember(current.State, by, cancellation)))
+            ? await View(current, by, cancellation)
             : OfferingRefusals.NotFound;
 
     public async Task<bool> HasBeenPublic(CancellationToken cancellation) =>
@@ -385,27 +387,27 @@ internal sealed partial class OfferingGrain(
     private async Task<OfferingFacts?> Seen(Caller by, CancellationToken cancellation) =>
         (await Get(by, cancellation)).Value?.Facts;
 
-    private async Task<bool> IsMember(Offering it, Caller by, CancellationToken cancellation) =>
-        !it.MembersOf.IsEmpty
+    private async Task<bool> IsMember(Offering offering, Caller by, CancellationToken cancellation) =>
+        !offering.MembersOf.IsEmpty
         && by is { Organisation: { } organisation, Role: >= Role.Reader }
-        && await GrainFactory.NetworkQueries.IsMember(it.MembersOf, organisation, cancellation);
+        && await GrainFactory.NetworkQueries.IsMember(offering.MembersOf, organisation, cancellation);
 
     private async Task<OfferingView> View(Versioned<Offering> of, Caller by, CancellationToken cancellation)
     {
-        var it = of.State;
-        var texts = await store.ReadTexts(Journal.Stream, [.. OfferingTexts.In(it.Facts!)], cancellation);
+        var offering = of.State;
+        var texts = await store.ReadTexts(Journal.Stream, [.. OfferingTexts.In(offering.Facts!)], cancellation);
         return new(
             new(IdText),
             of.Version,
-            it.Owner,
-            it.State,
-            OfferingTexts.Whole(it.Facts!, hash => texts.GetValueOrDefault(hash)),
-            it.Changed,
-            OfferingCounts.Years(it.Counts, Today),
-            OfferingCounts.For(by, it.Owner, it.Counts)
+            offering.Owner,
+            offering.State,
+            OfferingTexts.Whole(offering.Facts!, hash => texts.GetValueOrDefault(hash)),
+            offering.Changed,
+            OfferingCounts.Years(offering.Counts, Today),
+            OfferingCounts.For(by, offering.Owner, offering.Counts)
         )
         {
-            IsHouseDeclined = it.DeclinedHouse is not null,
+            IsHouseDeclined = offering.DeclinedHouse is not null,
         };
     }
 }

@@ -91,11 +91,11 @@ internal sealed class OfferingQueries(
         } while (page.Length == AtOnce);
 
         var (sources, first, now) = (await copy.Current(cancellation), Oslo.DayOf(from), clock.GetUtcNow());
-        var dates = offerings.SelectMany(it =>
+        var dates = offerings.SelectMany(offering =>
             Agenda
                 .Of(
-                    [sources.Placed(it)],
-                    sources.StandingInFor(it),
+                    [sources.Placed(offering)],
+                    sources.StandingInFor(offering),
                     sources.StandIns,
                     new(first, first.AddDays(days)),
                     now

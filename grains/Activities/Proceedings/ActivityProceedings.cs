@@ -115,7 +115,7 @@ internal sealed record ActivityProceedings
             return ProceedingsRefusals.NotFound;
         }
 
-        bool Stands(Part it) => it.Version == current.Version || it.Hash == current.Hash;
+        bool Stands(Part part) => part.Version == current.Version || part.Hash == current.Hash;
         var left = versions
             .Where(it => RedactionOf(it.Id, it.Version) is null && (redaction.Version is not null || !Stands(it)))
             .ToArray();
@@ -156,18 +156,23 @@ internal sealed record ActivityProceedings
     public ActivityProceedings With(ProceedingsEvent change) =>
         change switch
         {
-            PartWritten it => this with
+            PartWritten written => this with
             {
-                Parts = [.. Parts.Where(part => part.Id != it.Part.Id).Append(it.Part).OrderBy(part => part.Order)],
-                Agreed = it.Part.Id == PartId.Minutes ? 0 : Agreed,
-                BeforeReport = it.IsPublic ? BeforeReport : BeforeReport.SetItem(it.Part.Id, it.Part.Version),
+                Parts =
+                [
+                    .. Parts.Where(part => part.Id != written.Part.Id).Append(written.Part).OrderBy(part => part.Order),
+                ],
+                Agreed = written.Part.Id == PartId.Minutes ? 0 : Agreed,
+                BeforeReport = written.IsPublic
+                    ? BeforeReport
+                    : BeforeReport.SetItem(written.Part.Id, written.Part.Version),
             },
-            MinutesAgreed it => this with
+            MinutesAgreed agreed => this with
             {
-                Agreements = Agreements.SetItem(it.Registration, it.Version),
+                Agreements = Agreements.SetItem(agreed.Registration, agreed.Version),
                 Agreed = Agreed + 1,
             },
-            PartRedacted it => this with { Redactions = Redactions.Add(it) },
+            PartRedacted redacted => this with { Redactions = Redactions.Add(redacted) },
             _ => this,
         };
 

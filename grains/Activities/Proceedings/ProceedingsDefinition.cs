@@ -28,11 +28,11 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
     public string Act(string id, ProceedingsEvent change) =>
         change switch
         {
-            PartWritten it => $"wrote version {it.Part.Version} of {it.Part.Id} of the activity {id}",
-            PartRedacted it =>
-                $"erased {(it.Versions is [var one] ? $"version {one}" : $"{it.Versions.Length} versions")} of {it.Part} of the activity {id}",
-            MinutesAgreed it =>
-                $"agreed to version {it.Version} of the minutes of the activity {id} as {it.Registration}",
+            PartWritten written => $"wrote version {written.Part.Version} of {written.Part.Id} of the activity {id}",
+            PartRedacted redacted =>
+                $"erased {(redacted.Versions is [var one] ? $"version {one}" : $"{redacted.Versions.Length} versions")} of {redacted.Part} of the activity {id}",
+            MinutesAgreed agreed =>
+                $"agreed to version {agreed.Version} of the minutes of the activity {id} as {agreed.Registration}",
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 

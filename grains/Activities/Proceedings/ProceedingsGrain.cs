@@ -110,11 +110,11 @@ internal sealed class ProceedingsGrain(
 
         // As with updates, only organisers see the authors.
         return versions
-            .Select(it =>
-                it with
+            .Select(version =>
+                version with
                 {
-                    Person = standing.Value!.IsOrganiser ? it.Person : null,
-                    Redacted = of.RedactionOf(part, it.Number) is { } redaction
+                    Person = standing.Value!.IsOrganiser ? version.Person : null,
+                    Redacted = of.RedactionOf(part, version.Number) is { } redaction
                         ? new(redaction.At, reasons.GetValueOrDefault(redaction.ReasonHash))
                         : null,
                 }
@@ -173,10 +173,10 @@ internal sealed class ProceedingsGrain(
         var (found, refusal) = Journal.Durable.State.Quotable(part, standing.Value);
         return refusal is not null
             ? refusal
-            : (await View(found!, version, standing.Value, cancellation)).Select(it => new QuotedPart(
-                new(Id, part, it.Part.Version, it.Part.Hash),
-                it.Part.Title,
-                it.Text,
+            : (await View(found!, version, standing.Value, cancellation)).Select(view => new QuotedPart(
+                new(Id, part, view.Part.Version, view.Part.Hash),
+                view.Part.Title,
+                view.Text,
                 standing.Value.Language
             ));
     }
@@ -230,7 +230,7 @@ internal sealed class ProceedingsGrain(
         await history.View(Journal.Stream, part, cancellation) is { } view ? view : ProceedingsRefusals.Redacted;
 
     private static ImmutableArray<string> HashesOf(Decision<ProceedingsEvent> decision) =>
-        decision.Events is [PartRedacted it] ? it.Hashes : [];
+        decision.Events is [PartRedacted redacted] ? redacted.Hashes : [];
 
     private async Task<Outcome<ActivityStanding>> Standing(Caller by, CancellationToken cancellation)
     {

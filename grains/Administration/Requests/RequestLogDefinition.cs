@@ -24,17 +24,17 @@ internal sealed class RequestLogDefinition : IAggregateDefinition<RequestLog, Re
     public string Act(string id, RequestEvent change) =>
         change switch
         {
-            PeopleSearched it => string.Create(
+            PeopleSearched searched => string.Create(
                 CultureInfo.InvariantCulture,
-                $"searched for somebody who asked what is stored about them, and found {it.Found}"
+                $"searched for somebody who asked what is stored about them, and found {searched.Found}"
             ),
-            DataShown it => string.Create(
+            DataShown shown => string.Create(
                 CultureInfo.InvariantCulture,
-                $"read everything about somebody with {it.Registrations} registrations"
+                $"read everything about somebody with {shown.Registrations} registrations"
             ),
-            DataErased it => string.Create(
+            DataErased erased => string.Create(
                 CultureInfo.InvariantCulture,
-                $"erased everything about somebody with {it.Registrations} registrations"
+                $"erased everything about somebody with {erased.Registrations} registrations"
             ),
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };

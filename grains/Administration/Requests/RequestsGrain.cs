@@ -84,14 +84,14 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         RegistrationPlace[] registrations = [.. await Complete(subject, cancellation)];
         var isErased = subject.Person is not { } person || await Erase(command, person, cancellation);
         List<RegistrationPlace> left = [];
-        foreach (var it in registrations)
+        foreach (var place in registrations)
         {
             var erased = await GrainFactory
-                .Activity(it.Activity)
-                .EraseEntry(Step(command, it.Id.Value), it.Id, cancellation);
+                .Activity(place.Activity)
+                .EraseEntry(Step(command, place.Id.Value), place.Id, cancellation);
             if (!erased.Succeeded)
             {
-                left.Add(it);
+                left.Add(place);
             }
         }
 
@@ -151,10 +151,10 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
     )
     {
         List<StoredRegistration> found = [];
-        foreach (var it in places)
+        foreach (var place in places)
         {
-            var activity = await GrainFactory.Activity(it.Activity).Get(by, cancellation);
-            var registration = await GrainFactory.Activity(it.Activity).Registration(by, it.Id, cancellation);
+            var activity = await GrainFactory.Activity(place.Activity).Get(by, cancellation);
+            var registration = await GrainFactory.Activity(place.Activity).Registration(by, place.Id, cancellation);
 
             // Somebody who takes part may see a registration too, but without the details.
             if (activity.Succeeded && registration is { Succeeded: true, Value.Details: not null })
@@ -202,9 +202,9 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
     /// Entries of one human being: with the same account, or with the same name and contact. People of one household can share an address, and entries without
     /// any contact can be of two people with the same name.
     /// </summary>
-    private static string IdentityOf(PersonEntry it) =>
-        it.Person?.Value
-        ?? $"{SearchedPerson.Folded(it.Name ?? "")}\n{(it.Email?.ToLowerInvariant() ?? (it.Phone is { } phone ? string.Join(' ', SearchedPerson.NumbersIn(phone)) : it.Registration?.Id.Value))}";
+    private static string IdentityOf(PersonEntry entry) =>
+        entry.Person?.Value
+        ?? $"{SearchedPerson.Folded(entry.Name ?? "")}\n{(entry.Email?.ToLowerInvariant() ?? (entry.Phone is { } phone ? string.Join(' ', SearchedPerson.NumbersIn(phone)) : entry.Registration?.Id.Value))}";
 
     private static Command Step(Command command, string step) => command with { Id = $"{command.Id}:{step}" };
 }

@@ -162,9 +162,9 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
 
     /// <summary>All registrations that a person made with their account.</summary>
     public async Task<IEnumerable<RegistrationPlace>> Registrations(PersonId person, CancellationToken cancellation) =>
-        (await Registrants.Of(readModel, person, cancellation)).Select(it => new RegistrationPlace(
-            it.Activity,
-            it.Registration
+        (await Registrants.Of(readModel, person, cancellation)).Select(registration => new RegistrationPlace(
+            registration.Activity,
+            registration.Registration
         ));
 
     /// <summary>True if the organisation registered the person, nobody else has given them a role, and they have no operator key.</summary>

@@ -115,9 +115,9 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
                 (type, payload) =>
                     EventJson<UpdateEvent>.Read(type, payload) switch
                     {
-                        UpdateDrafted it => it.Said.Texts,
-                        UpdateEdited it => it.Said.Texts,
-                        UpdateRevised it => it.Said.Texts,
+                        UpdateDrafted drafted => drafted.Said.Texts,
+                        UpdateEdited edited => edited.Said.Texts,
+                        UpdateRevised revised => revised.Said.Texts,
                         _ => [],
                     },
                 before,

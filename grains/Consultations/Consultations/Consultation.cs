@@ -134,22 +134,22 @@ internal sealed partial record Consultation
     }
 
     /// <param name="by">The caller.</param>
-    /// <param name="it">The requested submission.</param>
+    /// <param name="submission">The requested submission.</param>
     /// <param name="madeOf">The state from which the file was rendered. It must be the current one.</param>
     /// <param name="made">The submission with the rendered file; null if a refusal prevented the rendering.</param>
     /// <param name="now">The current time.</param>
     public Decision<ConsultationEvent> Submit(
         Caller by,
-        NewSubmission it,
+        NewSubmission submission,
         Consultation madeOf,
         Submission? made,
         DateTimeOffset now
     ) =>
-        CannotSubmit(by, it, now) switch
+        CannotSubmit(by, submission, now) switch
         {
             { } refusal => refusal,
             _ when made is null || !ReferenceEquals(this, madeOf) => ConsultationRefusals.ChangedMeanwhile,
-            _ when it.OnlyFixesFile => new ResponseFileFixed(made),
+            _ when submission.OnlyFixesFile => new ResponseFileFixed(made),
             _ => Submitted(made).ToImmutableArray(),
         };
 
@@ -158,15 +158,16 @@ internal sealed partial record Consultation
     /// </summary>
     public Decision<ConsultationEvent> Due(DateTimeOffset now)
     {
-        var (it, events) = (this, ImmutableArray.CreateBuilder<ConsultationEvent>());
+        var (consultation, events) = (this, ImmutableArray.CreateBuilder<ConsultationEvent>());
         while (
-            it.State != ConsultationState.Unknown
-            && it.Steps(now).Where(step => step.At <= now).OrderBy(step => step.At).FirstOrDefault() is { } step
+            consultation.State != ConsultationState.Unknown
+            && consultation.Steps(now).Where(step => step.At <= now).OrderBy(step => step.At).FirstOrDefault()
+                is { } step
         )
         {
             var next = step.Events();
             events.AddRange(next);
-            it = next.Aggregate(it, (state, change) => state.With(change));
+            consultation = next.Aggregate(consultation, (state, change) => state.With(change));
         }
 
         return events.ToImmutable();
@@ -175,41 +176,41 @@ internal sealed partial record Consultation
     public Consultation With(ConsultationEvent change) =>
         change switch
         {
-            ConsultationDiscovered it => this with
+            ConsultationDiscovered discovered => this with
             {
                 Revision = Revision + 1,
                 State = ConsultationState.Discovered,
-                Owner = it.Owner,
-                Profile = it.Profile,
-                Deadline = it.Deadline,
-                Rule = it.Rule,
-                LeftToOperator = it.LeftToOperator,
-                Response = Response with { Kind = it.Profile.Kind },
+                Owner = discovered.Owner,
+                Profile = discovered.Profile,
+                Deadline = discovered.Deadline,
+                Rule = discovered.Rule,
+                LeftToOperator = discovered.LeftToOperator,
+                Response = Response with { Kind = discovered.Profile.Kind },
             },
-            ConsultationChanged it => this with
+            ConsultationChanged changed => this with
             {
                 Revision = Revision + 1,
-                Profile = it.Profile,
-                Deadline = it.Deadline,
-                Rule = it.Rule,
-                LeftToOperator = it.LeftToOperator,
-                Response = ResponseAfter(it),
-                IsTitleErased = IsTitleErased && it.Profile.Title == Profile.Title,
+                Profile = changed.Profile,
+                Deadline = changed.Deadline,
+                Rule = changed.Rule,
+                LeftToOperator = changed.LeftToOperator,
+                Response = ResponseAfter(changed),
+                IsTitleErased = IsTitleErased && changed.Profile.Title == Profile.Title,
             },
             ConsultationOpened => this with { Revision = Revision + 1, State = ConsultationState.Open, IsOver = false },
-            ConsultationTaken it => this with { Revision = Revision + 1, Owner = it.Owner },
-            ConsultationNetworkRemoved it => After(it),
-            ConsultationRemovalSeen it => this with { RemovedFrom = RemovedFrom.WithoutReason(it.Network) },
-            ConsultationDeclined it => this with { Declined = Declined.Add(it.Centre) },
-            ConsultationReconsidered it => this with { Declined = Declined.Remove(it.Centre) },
-            ConsultationClosed it => this with
+            ConsultationTaken taken => this with { Revision = Revision + 1, Owner = taken.Owner },
+            ConsultationNetworkRemoved removed => After(removed),
+            ConsultationRemovalSeen seen => this with { RemovedFrom = RemovedFrom.WithoutReason(seen.Network) },
+            ConsultationDeclined declined => this with { Declined = Declined.Add(declined.Centre) },
+            ConsultationReconsidered reconsidered => this with { Declined = Declined.Remove(reconsidered.Centre) },
+            ConsultationClosed closed => this with
             {
                 Revision = Revision + 1,
                 State = ConsultationState.Closed,
-                IsOver = it.AtDeadline,
+                IsOver = closed.AtDeadline,
                 Response = Response.AfterDeadline(),
             },
-            SignOffEnded it => this with { Response = ResponseAfter(it) },
+            SignOffEnded ended => this with { Response = ResponseAfter(ended) },
             ResponseSubmitted or SubmissionChanged or OutcomeRecorded => this with
             {
                 Revision = Revision + 1,

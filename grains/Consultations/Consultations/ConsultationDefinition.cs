@@ -50,57 +50,59 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     public string Act(string id, ConsultationEvent change) =>
         change switch
         {
-            ConsultationDiscovered it => $"created the consultation {id} for {it.Owner}",
+            ConsultationDiscovered discovered => $"created the consultation {id} for {discovered.Owner}",
             ConsultationChanged => $"changed the details of the consultation {id}",
             HeadlineChanged => $"asked for new verdicts on the text {id}, which has another title, issuer or reference",
             ConsultationOpened => $"opened the consultation {id}",
             ConsultationClosed { AtDeadline: true } => $"closed the consultation {id} at its deadline",
             ConsultationClosed => $"closed the consultation {id}",
-            ConsultationDeclined it => $"declined for {it.Centre} to answer the consultation {id}",
-            ConsultationReconsidered it => $"took back that {it.Centre} does not answer the consultation {id}",
-            ConsultationTaken it => $"took over the consultation {id} for {it.Owner}",
-            ConsultationNetworkRemoved it => $"removed the consultation {id} from the network {it.Network}",
-            ConsultationRemovalSeen it => $"read why the network {it.Network} removed the consultation {id}",
-            ResponseBegun it => $"began the response of {Actor.And(it.Centres)} to the consultation {id}",
-            PartyAdded it => $"added {it.Party} to the parties of the response to {id}",
-            PartyLeft { IsTakenOff: true } it => $"took {it.Party} off the parties of the response to {id}",
-            PartyLeft it => $"left the response to {id} for {it.Party}",
-            LeadChanged it => $"made {it.Lead} the lead of the response to {id}",
-            PartyChangesSeen it => $"noted for {it.Party} that the parties of the response to {id} have changed",
+            ConsultationDeclined declined => $"declined for {declined.Centre} to answer the consultation {id}",
+            ConsultationReconsidered reconsidered =>
+                $"took back that {reconsidered.Centre} does not answer the consultation {id}",
+            ConsultationTaken taken => $"took over the consultation {id} for {taken.Owner}",
+            ConsultationNetworkRemoved removed => $"removed the consultation {id} from the network {removed.Network}",
+            ConsultationRemovalSeen seen => $"read why the network {seen.Network} removed the consultation {id}",
+            ResponseBegun begun => $"began the response of {Actor.And(begun.Centres)} to the consultation {id}",
+            PartyAdded added => $"added {added.Party} to the parties of the response to {id}",
+            PartyLeft { IsTakenOff: true } left => $"took {left.Party} off the parties of the response to {id}",
+            PartyLeft left => $"left the response to {id} for {left.Party}",
+            LeadChanged changed => $"made {changed.Lead} the lead of the response to {id}",
+            PartyChangesSeen seen => $"noted for {seen.Party} that the parties of the response to {id} have changed",
             SpeakersChosen => $"chose who speaks at the oral hearing {id}",
-            SectionWritten { Section: var it } =>
-                $"wrote version {it.Version} of section {it.Number} of the response to {id}",
-            SectionsArranged it => $"arranged the sections of the response to {id}: {string.Join(", ", it.Numbers)}",
-            AmendmentProposed { Amendment: var it } =>
-                $"proposed amendment {it.Id} to section {it.Section} of the response to {id}",
-            AmendmentAccepted it => $"accepted amendment {it.Id} to the response to {id}",
-            AmendmentRejected it => $"rejected amendment {it.Id} to the response to {id}",
-            Commented it => $"commented on section {it.Section} of the response to {id}",
-            ThreadResolved it => $"resolved the thread {it.Id} on the response to {id}",
+            SectionWritten { Section: var section } =>
+                $"wrote version {section.Version} of section {section.Number} of the response to {id}",
+            SectionsArranged arranged =>
+                $"arranged the sections of the response to {id}: {string.Join(", ", arranged.Numbers)}",
+            AmendmentProposed { Amendment: var amendment } =>
+                $"proposed amendment {amendment.Id} to section {amendment.Section} of the response to {id}",
+            AmendmentAccepted accepted => $"accepted amendment {accepted.Id} to the response to {id}",
+            AmendmentRejected rejected => $"rejected amendment {rejected.Id} to the response to {id}",
+            Commented commented => $"commented on section {commented.Section} of the response to {id}",
+            ThreadResolved resolved => $"resolved the thread {resolved.Id} on the response to {id}",
             ResponseFrozen { AsPlanned: true } => $"froze the response to {id}, as planned",
             ResponseFrozen => $"froze the response to {id}",
             SigningBegun => $"began the signing of the response to {id}",
             ResponseReopened => $"reopened the response to {id}",
             ResponseAbandoned { ReasonHash: null } => $"abandoned the response to {id}, by its quorum rule",
             ResponseAbandoned => $"abandoned the response to {id}",
-            VerdictGiven { Verdict: var it } => $"gave the verdict of {it.Centre} on the response to {id}",
+            VerdictGiven { Verdict: var verdict } => $"gave the verdict of {verdict.Centre} on the response to {id}",
             CentresReminded => $"reminded the centres that had not answered of the response to {id}",
-            SignOffEnded it => $"ended the sign-off of the response to {id}: {WordOf(it.Outcome)}",
+            SignOffEnded ended => $"ended the sign-off of the response to {id}: {WordOf(ended.Outcome)}",
             SignOffResumed => $"resumed the work on the response to {id} with a later date",
             ResponseReady => $"marked the response to {id} as ready",
             ResponseNotReady => $"marked the response to {id} as no longer ready",
             FindingConfirmed => $"confirmed that a finding in the response to {id} may be published",
-            ResponseFileFixed it => $"fixed the file of the response to {id} as {it.File.Hash}",
+            ResponseFileFixed fileFixed => $"fixed the file of the response to {id} as {fileFixed.File.Hash}",
             ResponseFileDiscarded => $"discarded the fixed file of the response to {id}",
-            ResponseSubmitted it => $"submitted the response to {id} as {it.Submission.Hash}",
+            ResponseSubmitted submitted => $"submitted the response to {id} as {submitted.Submission.Hash}",
             SubmissionChanged => $"changed how the response to {id} was sent and received",
             OutcomeRecorded => $"recorded the outcome of the response to {id}",
-            ResponseRedacted it =>
-                $"erased texts of the response to {id}: {it.Part.Word()}{(it.Number is { } number ? $" {number}" : "")}",
-            TextReplaced it =>
-                $"chose another text than that of {it.Of} in section {it.Section} of the response to {id}",
-            ReplacementSeen it =>
-                $"noted for {it.Of} that its text in section {it.Section} of the response to {id} was replaced",
+            ResponseRedacted redacted =>
+                $"erased texts of the response to {id}: {redacted.Part.Word()}{(redacted.Number is { } number ? $" {number}" : "")}",
+            TextReplaced replaced =>
+                $"chose another text than that of {replaced.Of} in section {replaced.Section} of the response to {id}",
+            ReplacementSeen seen =>
+                $"noted for {seen.Of} that its text in section {seen.Section} of the response to {id} was replaced",
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
@@ -139,12 +141,12 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         var after = happened.After;
         return happened.Change switch
         {
-            ConsultationDeclined it => [it.Centre],
-            ConsultationReconsidered it => [it.Centre],
+            ConsultationDeclined declined => [declined.Centre],
+            ConsultationReconsidered reconsidered => [reconsidered.Centre],
             ConsultationRemovalSeen => [after.Responsible],
             PartyLeft => happened.Before.Response.Centres,
             var change when IsOfHearing(change) => after.IsOpEd ? after.Parties : [after.Owner],
-            FindingConfirmed it when AuthorOfStatement(it.Id) is { } centre => [centre],
+            FindingConfirmed confirmed when AuthorOfStatement(confirmed.Id) is { } centre => [centre],
             _ => after.Response.Centres,
         };
 
@@ -166,8 +168,8 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     public ConsultationEvent Shown(ConsultationEvent change) =>
         change switch
         {
-            VerdictGiven { Verdict: var it } => new VerdictGiven(
-                it with
+            VerdictGiven { Verdict: var verdict } => new VerdictGiven(
+                verdict with
                 {
                     Verdict = Verdict.None,
                     Except = [],
@@ -176,16 +178,16 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
                     Findings = [],
                 }
             ),
-            ConsultationDiscovered { Profile.Kind: JointTextKind.OpEd } it => it with
+            ConsultationDiscovered { Profile.Kind: JointTextKind.OpEd } discovered => discovered with
             {
-                Profile = it.Profile with { Title = "" },
+                Profile = discovered.Profile with { Title = "" },
             },
-            ConsultationChanged { Profile.Kind: JointTextKind.OpEd } it => it with
+            ConsultationChanged { Profile.Kind: JointTextKind.OpEd } changed => changed with
             {
-                Profile = it.Profile with { Title = "" },
+                Profile = changed.Profile with { Title = "" },
             },
             FindingConfirmed => new FindingConfirmed(default),
-            CentresReminded it => it with { Centres = [] },
+            CentresReminded reminded => reminded with { Centres = [] },
             _ => change,
         };
 
@@ -255,17 +257,18 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
                 Readers = of.IsOpEd ? [] : [SearchLabels.Public],
             };
 
-    private static ImmutableArray<Statement> Row(AppliedEvent<Consultation, ConsultationEvent> it) =>
-        !IsOfHearing(it.Change)
-            ? (it.Before.Response.State, it.Before.Revision) == (it.After.Response.State, it.After.Revision)
+    private static ImmutableArray<Statement> Row(AppliedEvent<Consultation, ConsultationEvent> applied) =>
+        !IsOfHearing(applied.Change)
+            ? (applied.Before.Response.State, applied.Before.Revision)
+            == (applied.After.Response.State, applied.After.Revision)
                 ? []
                 :
                 [
                     Statement.Of(
                         $"""
-                        UPDATE consultation_row SET response = {it.After.Response.State.Word()}, revision = {it.After.Revision},
-                          changed = CASE WHEN revision = {it.After.Revision} THEN changed ELSE {it.At} END
-                        WHERE id = {it.Id}
+                        UPDATE consultation_row SET response = {applied.After.Response.State.Word()}, revision = {applied.After.Revision},
+                          changed = CASE WHEN revision = {applied.After.Revision} THEN changed ELSE {applied.At} END
+                        WHERE id = {applied.Id}
                         """
                     ),
                 ]
@@ -274,12 +277,12 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
                 Statement.Of(
                     $"""
                     INSERT INTO consultation_row (id, revision, state, owner, profile, deadline, rule, response, kind, ready_by, registered, changed)
-                    VALUES ({it.Id}, {it.After.Revision}, {it.After.State.Word()}, {it.After.Owner.Value}, {JournalJson.Write(
-                        it.After.Profile
-                    )}, {it.After.Deadline},
+                    VALUES ({applied.Id}, {applied.After.Revision}, {applied.After.State.Word()}, {applied.After.Owner.Value}, {JournalJson.Write(
+                        applied.After.Profile
+                    )}, {applied.After.Deadline},
                       {JournalJson.Write(
-                        it.After.Rule
-                    )}, {it.After.Response.State.Word()}, {it.After.Profile.Kind.Word()}, {it.After.ReadyBy}, {it.At}, {it.At})
+                        applied.After.Rule
+                    )}, {applied.After.Response.State.Word()}, {applied.After.Profile.Kind.Word()}, {applied.After.ReadyBy}, {applied.At}, {applied.At})
                     ON CONFLICT (id) DO UPDATE SET revision = excluded.revision, state = excluded.state, owner = excluded.owner,
                       profile = excluded.profile, deadline = excluded.deadline, rule = excluded.rule, ready_by = excluded.ready_by, changed = excluded.changed
                     """
@@ -287,17 +290,17 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             ];
 
     /// <summary>The owner and the participants, for lists by centre in the order of deadlines.</summary>
-    private static IEnumerable<Statement> Parties(AppliedEvent<Consultation, ConsultationEvent> it)
+    private static IEnumerable<Statement> Parties(AppliedEvent<Consultation, ConsultationEvent> applied)
     {
-        var (was, now) = (PartiesOf(it.Before), PartiesOf(it.After));
+        var (was, now) = (PartiesOf(applied.Before), PartiesOf(applied.After));
         return was.SetEquals(now)
             ? []
             :
             [
-                Statement.Of($"DELETE FROM consultation_party WHERE consultation = {it.Id}"),
+                Statement.Of($"DELETE FROM consultation_party WHERE consultation = {applied.Id}"),
                 .. now.Select(party =>
                     Statement.Of(
-                        $"INSERT INTO consultation_party (centre, state, deadline, consultation) VALUES ({party.Centre}, {party.State}, {party.Deadline}, {it.Id})"
+                        $"INSERT INTO consultation_party (centre, state, deadline, consultation) VALUES ({party.Centre}, {party.State}, {party.Deadline}, {applied.Id})"
                     )
                 ),
             ];
@@ -312,16 +315,16 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     private static ImmutableArray<Statement> Declined(AppliedEvent<Consultation, ConsultationEvent> happened) =>
         happened.Change switch
         {
-            ConsultationDeclined it =>
+            ConsultationDeclined declined =>
             [
                 Statement.Of(
-                    $"INSERT INTO consultation_declined (consultation, centre) VALUES ({happened.Id}, {it.Centre.Value})"
+                    $"INSERT INTO consultation_declined (consultation, centre) VALUES ({happened.Id}, {declined.Centre.Value})"
                 ),
             ],
-            ConsultationReconsidered it =>
+            ConsultationReconsidered reconsidered =>
             [
                 Statement.Of(
-                    $"DELETE FROM consultation_declined WHERE consultation = {happened.Id} AND centre = {it.Centre.Value}"
+                    $"DELETE FROM consultation_declined WHERE consultation = {happened.Id} AND centre = {reconsidered.Centre.Value}"
                 ),
             ],
             _ => [],
@@ -360,9 +363,9 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     }
 
     /// <summary>The public change events: the consultation, its state, the submission and its outcome. Nothing about work on the response, or op-eds.</summary>
-    private static IEnumerable<Statement> Change(AppliedEvent<Consultation, ConsultationEvent> it)
+    private static IEnumerable<Statement> Change(AppliedEvent<Consultation, ConsultationEvent> applied)
     {
-        var type = it.Change switch
+        var type = applied.Change switch
         {
             ConsultationDiscovered => "consultation.discovered",
             ConsultationChanged or ConsultationTaken or ConsultationNetworkRemoved => "consultation.changed",
@@ -370,12 +373,12 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             ConsultationClosed => "consultation.closed",
             ResponseSubmitted => "consultation.submitted",
             SubmissionChanged or OutcomeRecorded => "consultation.submission_changed",
-            ResponseRedacted when it.After.Response.State == ResponseState.Submitted =>
+            ResponseRedacted when applied.After.Response.State == ResponseState.Submitted =>
                 "consultation.submission_changed",
             _ => null,
         };
-        return type is null || it.After.IsOpEd
+        return type is null || applied.After.IsOpEd
             ? []
-            : [PublicChanges.Of(type, "consultation", it.Id, it.After.Revision, it.At)];
+            : [PublicChanges.Of(type, "consultation", applied.Id, applied.After.Revision, applied.At)];
     }
 }

@@ -32,8 +32,15 @@ internal sealed partial class ConsultationGrain
         OpenAmendment open = new(0, section, amendment.BasedOn, amendment.From, amendment.To, stored!.Hash);
         var outcome = await Record(
             command,
-            it =>
-                it.Response.Propose(command.By, open, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now())
+            consultation =>
+                consultation
+                    .Response.Propose(
+                        command.By,
+                        open,
+                        consultation.Plan,
+                        consultation.NotOpenTo(command.By, Clock.Now()),
+                        Clock.Now()
+                    )
                     .Unless(ProposedAmendmentFields.All.Check(amendment)),
             AppendExtras.None with
             {
@@ -99,13 +106,13 @@ internal sealed partial class ConsultationGrain
             : null;
         return await Record(
             command,
-            it =>
-                it.Response.Accept(
+            consultation =>
+                consultation.Response.Accept(
                     command.By,
                     id,
                     carried?.Version ?? 0,
                     written,
-                    it.NotOpenTo(command.By, Clock.Now()),
+                    consultation.NotOpenTo(command.By, Clock.Now()),
                     confirmed
                 ),
             carried?.Text is { } text ? AppendExtras.None with { Texts = [text] } : AppendExtras.None,
@@ -142,13 +149,13 @@ internal sealed partial class ConsultationGrain
             : null;
         var outcome = await Record(
             command,
-            it =>
-                it.Response.Renew(
+            consultation =>
+                consultation.Response.Renew(
                     command.By,
                     old,
                     renewed,
-                    it.Plan,
-                    it.NotOpenTo(command.By, Clock.Now()),
+                    consultation.Plan,
+                    consultation.NotOpenTo(command.By, Clock.Now()),
                     Clock.Now()
                 ),
             AppendExtras.None with
@@ -173,13 +180,14 @@ internal sealed partial class ConsultationGrain
             : await Shown(
                 await Record(
                     command,
-                    it =>
-                        it.Response.Reject(
+                    consultation =>
+                        consultation
+                            .Response.Reject(
                                 command.By,
                                 id,
                                 reason,
                                 stored[0].Hash,
-                                it.NotOpenTo(command.By, Clock.Now())
+                                consultation.NotOpenTo(command.By, Clock.Now())
                             )
                             .Unless(CommandTextFields.ResponseReason.Check(reason)),
                     AppendExtras.None with
@@ -281,16 +289,16 @@ internal sealed partial class ConsultationGrain
             return hidden;
         }
 
-        var it = Journal.Durable.State;
-        var sections = (await discussion.Unanswered(Id, it.Response, organisation, cancellation)).RemoveAll(section =>
-            !it.Response.IsPart(section)
+        var consultation = Journal.Durable.State;
+        var sections = (await discussion.Unanswered(Id, consultation.Response, organisation, cancellation)).RemoveAll(
+            section => !consultation.Response.IsPart(section)
         );
-        return new ResponseSteps(ResponseTasks.Of(it, organisation, !sections.IsEmpty, Clock.Now()), sections)
+        return new ResponseSteps(ResponseTasks.Of(consultation, organisation, !sections.IsEmpty, Clock.Now()), sections)
         {
-            PartyChanges = it.Response.UnseenBy(organisation),
+            PartyChanges = consultation.Response.UnseenBy(organisation),
             Replaced =
             [
-                .. it
+                .. consultation
                     .Response.Replaced.Where(one => one.Of == organisation)
                     .Select(one => new ReplacedText(one.Section, one.Version, one.By)),
             ],
@@ -342,9 +350,9 @@ internal sealed partial class ConsultationGrain
         Func<Consultation, int> which,
         CancellationToken cancellation
     ) =>
-        outcome.Then(async it =>
+        outcome.Then(async current =>
         {
-            var id = which(it.State);
+            var id = which(current.State);
             var section = await discussion.SectionOf(Id, id, cancellation);
             return (await discussion.Comments(Id, section!.Value, id - 1, 1, cancellation)).Single();
         });

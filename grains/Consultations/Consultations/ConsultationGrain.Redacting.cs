@@ -31,8 +31,9 @@ internal sealed partial class ConsultationGrain
         var hashes = inventory.HashesFor(redaction);
         var outcome = await Answer(
             command,
-            it =>
-                it.Redact(command.By, redaction, hashes)
+            consultation =>
+                consultation
+                    .Redact(command.By, redaction, hashes)
                     .Unless(CommandTextFields.RedactionReason.Check(redaction.Reason)),
             ErasedTexts.Of(Journal.Stream, hashes.RemoveAll(response.Redacted.Contains)),
             cancellation

@@ -24,11 +24,12 @@ internal sealed partial class ConsultationGrain
             return hidden;
         }
 
-        var it = Journal.Durable.State.Response;
-        var page = it.Shown(by)
+        var response = Journal.Durable.State.Response;
+        var page = response
+            .Shown(by)
             .Index()
             .Skip(after)
-            .Where(one => confirmed is null || it.Confirmed.Contains(one.Item.Finding.Id) == confirmed)
+            .Where(one => confirmed is null || response.Confirmed.Contains(one.Item.Finding.Id) == confirmed)
             .Take(limit);
         return await Views(Journal.Durable.State, by, [.. page.Select(one => (one.Index + 1, one.Item))], cancellation);
     }
@@ -96,10 +97,10 @@ internal sealed partial class ConsultationGrain
 
     public async Task<Outcome<ResponseFile>> Export(Caller by, ResponseFormat format, CancellationToken cancellation)
     {
-        var it = Journal.Durable.State;
-        return it.Response.Submission is null && Hidden(by) is { } hidden
+        var consultation = Journal.Durable.State;
+        return consultation.Response.Submission is null && Hidden(by) is { } hidden
             ? hidden
-            : await files.Current(it, format, cancellation);
+            : await files.Current(consultation, format, cancellation);
     }
 
     public async Task<Outcome<SubmissionView>> Submit(
@@ -235,20 +236,20 @@ internal sealed partial class ConsultationGrain
 
     private async Task<RenderedSubmission> Made(
         Consultation of,
-        NewSubmission it,
+        NewSubmission submission,
         DateTimeOffset at,
         CancellationToken cancellation
     )
     {
-        var (file, names, sender) = await files.Final(of, it, at, cancellation);
+        var (file, names, sender) = await files.Final(of, submission, at, cancellation);
         var stored = ResponseFiles.ToStore(file);
         var (facts, lines) = ResponseTexts.Lines(
-            new(it.Channel, it.Receipt, it.Reference, it.PublishedUrl),
-            isSalted: it.OnlyFixesFile
+            new(submission.Channel, submission.Receipt, submission.Reference, submission.PublishedUrl),
+            isSalted: submission.OnlyFixesFile
         );
         return new(
             new(
-                it.Format,
+                submission.Format,
                 file.Hash,
                 file.Content.Length,
                 stored.Hash,
@@ -256,7 +257,7 @@ internal sealed partial class ConsultationGrain
                 names,
                 new(facts.Channel!, facts.Receipt, facts.Reference, facts.PublishedUrl, sender.Hash)
                 {
-                    IsUnsent = it.IsUnsent || it.OnlyFixesFile,
+                    IsUnsent = submission.IsUnsent || submission.OnlyFixesFile,
                 }
             ),
             [stored, sender, .. lines]

@@ -51,8 +51,8 @@ internal sealed partial class ConsultationGrain(
     }
 
     public async Task<Outcome<ConsultationView>> Get(Caller by, CancellationToken cancellation) =>
-        await Current(cancellation) is { } it && !it.State.IsHiddenFrom(by)
-            ? await View(it, by, cancellation)
+        await Current(cancellation) is { } current && !current.State.IsHiddenFrom(by)
+            ? await View(current, by, cancellation)
             : ConsultationRefusals.NotFound;
 
     public async Task<Outcome<ConsultationView>> Change(
@@ -136,8 +136,9 @@ internal sealed partial class ConsultationGrain(
         var foreign = await CheckNetwork(response.Change?.Network, command.By, cancellation);
         return await Answer(
             command,
-            it =>
-                it.BeginResponse(command.By, response, facts, [.. sections], Clock.Now())
+            consultation =>
+                consultation
+                    .BeginResponse(command.By, response, facts, [.. sections], Clock.Now())
                     .Unless(foreign)
                     .UnlessClosed(closed, _ => closed),
             AppendExtras.None with
@@ -172,12 +173,13 @@ internal sealed partial class ConsultationGrain(
         var written = await findings.In(Id, section!, stored!.Body);
         var outcome = await Record(
             command,
-            it =>
-                it.Response.Write(
+            consultation =>
+                consultation
+                    .Response.Write(
                         command.By,
                         basedOn,
                         written,
-                        it.NotOpenTo(command.By, Clock.Now()),
+                        consultation.NotOpenTo(command.By, Clock.Now()),
                         replaced?.Organisation,
                         text.Confirmed
                     )
@@ -190,12 +192,12 @@ internal sealed partial class ConsultationGrain(
         );
         return outcome switch
         {
-            { Succeeded: true } => outcome.Select(it => new SectionView(
-                it.State.Response.Sections[number - 1].Summary,
+            { Succeeded: true } => outcome.Select(current => new SectionView(
+                current.State.Response.Sections[number - 1].Summary,
                 stored!.Body
             )
             {
-                PartyChanges = it.State.Response.PartyChanges,
+                PartyChanges = current.State.Response.PartyChanges,
             }),
             { Refusal: { Kind: RefusalKind.Stale } stale } when basedOn > 0 => await Compared(
                 stale,
@@ -278,9 +280,15 @@ internal sealed partial class ConsultationGrain(
     public Task<Outcome<ResponseView>> BeginSigning(Command command, CancellationToken cancellation) =>
         Answer(
             command,
-            it =>
-                it.Response.BeginSigning(command.By, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now())
-                    .Unless(it.Response.CannotAskUnreviewed()),
+            consultation =>
+                consultation
+                    .Response.BeginSigning(
+                        command.By,
+                        consultation.Plan,
+                        consultation.NotOpenTo(command.By, Clock.Now()),
+                        Clock.Now()
+                    )
+                    .Unless(consultation.Response.CannotAskUnreviewed()),
             AppendExtras.None,
             cancellation
         );
@@ -364,10 +372,18 @@ internal sealed partial class ConsultationGrain(
         var closed = await GrainFactory.ClosedAmong(signs ? [centre] : [], command.By, cancellation);
         return await Answer(
             command,
-            it =>
-                it.Response.Judge(command.By, given, words, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now())
-                    .Then(events => it.With(events).Response.ConfirmEach(command.By, verdict.Confirmed))
-                    .Unless(GivenVerdictFields.All.Check(verdict) ?? it.CheckHeadline(verdict))
+            consultation =>
+                consultation
+                    .Response.Judge(
+                        command.By,
+                        given,
+                        words,
+                        consultation.Plan,
+                        consultation.NotOpenTo(command.By, Clock.Now()),
+                        Clock.Now()
+                    )
+                    .Then(events => consultation.With(events).Response.ConfirmEach(command.By, verdict.Confirmed))
+                    .Unless(GivenVerdictFields.All.Check(verdict) ?? consultation.CheckHeadline(verdict))
                     .UnlessClosed(closed, _ => closed),
             AppendExtras.None with
             {
@@ -550,8 +566,8 @@ internal sealed partial class ConsultationGrain(
 
     /// <summary>True if the caller edits for a centre that coordinates the national network. The owner needs no such right, so it is not looked up.</summary>
     private async Task<bool> Coordinates(Caller by, CancellationToken cancellation) =>
-        Journal.Durable.State is { Response.IsBegun: false } it
-        && it.ForOwner(by) is not null
+        Journal.Durable.State is { Response.IsBegun: false } consultation
+        && consultation.ForOwner(by) is not null
         && await GrainFactory.MayEditForAll(by, cancellation);
 
     /// <summary>The announcement appears in the network's feed, so a new network has to be one in which the caller could publish.</summary>
@@ -568,10 +584,10 @@ internal sealed partial class ConsultationGrain(
     }
 
     /// <summary>Only a centre can lead. Centres and member organisations can take part.</summary>
-    private async Task<ConsultationContext> Participants(NewResponse it, CancellationToken cancellation)
+    private async Task<ConsultationContext> Participants(NewResponse response, CancellationToken cancellation)
     {
-        var notLeading = await GrainFactory.CentreQueries.Missing([it.Lead], cancellation);
-        var unknown = await GrainFactory.MemberQueries.Missing([.. it.Centres.Distinct()], cancellation);
+        var notLeading = await GrainFactory.CentreQueries.Missing([response.Lead], cancellation);
+        var unknown = await GrainFactory.MemberQueries.Missing([.. response.Centres.Distinct()], cancellation);
         return new([.. notLeading.Union(unknown)]);
     }
 

@@ -12,74 +12,74 @@ internal static class DiscussionRows
     public static ImmutableArray<Statement> Of(AppliedEvent<Consultation, ConsultationEvent> happened) =>
         happened.Change switch
         {
-            SectionWritten it =>
+            SectionWritten written =>
             [
                 Statement.Of(
                     $"""
                     INSERT INTO response_section (consultation, number, version, section, made_by, seq)
-                    VALUES ({happened.Id}, {it.Section.Number}, {it.Section.Version}, {JournalJson.Write(
-                        it.Section with
+                    VALUES ({happened.Id}, {written.Section.Number}, {written.Section.Version}, {JournalJson.Write(
+                        written.Section with
                         {
                             Title = "",
                         }
                     )},
-                      {(it.MadeBy is { } made ? JournalJson.Write(made) : null)}, {EventPosition.OfThisEvent})
+                      {(written.MadeBy is { } made ? JournalJson.Write(made) : null)}, {EventPosition.OfThisEvent})
                     """
                 ),
             ],
-            AmendmentProposed { Amendment: var it } =>
+            AmendmentProposed { Amendment: var amendment } =>
             [
                 Statement.Of(
                     $"""
                     INSERT INTO response_amendment (consultation, id, section, amendment, state, seq)
-                    VALUES ({happened.Id}, {it.Id}, {it.Section}, {JournalJson.Write(
-                        it
+                    VALUES ({happened.Id}, {amendment.Id}, {amendment.Section}, {JournalJson.Write(
+                        amendment
                     )}, {"open"}, {EventPosition.OfThisEvent})
                     """
                 ),
-                .. it.Renews is { } old ? [Close(happened.Id, old)] : ImmutableArray<Statement>.Empty,
+                .. amendment.Renews is { } old ? [Close(happened.Id, old)] : ImmutableArray<Statement>.Empty,
             ],
-            AmendmentAccepted it =>
+            AmendmentAccepted accepted =>
             [
                 Statement.Of(
-                    $"UPDATE response_amendment SET state = {"accepted"} WHERE consultation = {happened.Id} AND id = {it.Id}"
+                    $"UPDATE response_amendment SET state = {"accepted"} WHERE consultation = {happened.Id} AND id = {accepted.Id}"
                 ),
             ],
-            AmendmentRejected it =>
+            AmendmentRejected rejected =>
             [
                 Statement.Of(
-                    $"UPDATE response_amendment SET state = {"rejected"}, reason_hash = {it.ReasonHash} WHERE consultation = {happened.Id} AND id = {it.Id}"
+                    $"UPDATE response_amendment SET state = {"rejected"}, reason_hash = {rejected.ReasonHash} WHERE consultation = {happened.Id} AND id = {rejected.Id}"
                 ),
             ],
-            ResponseRedacted { Part: ResponsePart.Amendment } it => [Close(happened.Id, it.Number)],
-            Commented { Thread: null } it =>
+            ResponseRedacted { Part: ResponsePart.Amendment } redacted => [Close(happened.Id, redacted.Number)],
+            Commented { Thread: null } commented =>
             [
                 Statement.Of(
                     $"""
-                    INSERT INTO response_comment (consultation, section, id, stored, seq) VALUES ({happened.Id}, {it.Section}, {it.Id}, {it.Stored}, {EventPosition.OfThisEvent})
+                    INSERT INTO response_comment (consultation, section, id, stored, seq) VALUES ({happened.Id}, {commented.Section}, {commented.Id}, {commented.Stored}, {EventPosition.OfThisEvent})
                     """
                 ),
             ],
-            Commented it =>
+            Commented commented =>
             [
                 // This update fails if the thread does not exist in this section or is resolved.
                 Statement.Of(
                     $"""
-                    UPDATE response_comment SET resolved = NULL WHERE consultation = {happened.Id} AND section = {it.Section} AND id = {it.Thread} AND thread IS NULL AND resolved IS NULL
+                    UPDATE response_comment SET resolved = NULL WHERE consultation = {happened.Id} AND section = {commented.Section} AND id = {commented.Thread} AND thread IS NULL AND resolved IS NULL
                     """,
                     NoThread
                 ),
                 Statement.Of(
                     $"""
                     INSERT INTO response_comment (consultation, section, id, thread, stored, seq)
-                    VALUES ({happened.Id}, {it.Section}, {it.Id}, {it.Thread}, {it.Stored}, {EventPosition.OfThisEvent})
+                    VALUES ({happened.Id}, {commented.Section}, {commented.Id}, {commented.Thread}, {commented.Stored}, {EventPosition.OfThisEvent})
                     """
                 ),
             ],
-            ThreadResolved it =>
+            ThreadResolved resolved =>
             [
                 Statement.Of(
-                    $"UPDATE response_comment SET resolved = {happened.At} WHERE consultation = {happened.Id} AND id = {it.Id} AND thread IS NULL AND resolved IS NULL",
+                    $"UPDATE response_comment SET resolved = {happened.At} WHERE consultation = {happened.Id} AND id = {resolved.Id} AND thread IS NULL AND resolved IS NULL",
                     NoThread
                 ),
             ],

@@ -206,10 +206,10 @@ internal sealed partial record JointResponse
             Centres = Centres.Remove(party),
             Sections =
             [
-                .. Sections.Select(it =>
-                    it with
+                .. Sections.Select(section =>
+                    section with
                     {
-                        Contributors = [.. it.Contributors.Except([party]).DefaultIfEmpty(Lead)],
+                        Contributors = [.. section.Contributors.Except([party]).DefaultIfEmpty(Lead)],
                     }
                 ),
             ],

@@ -253,79 +253,89 @@ internal sealed partial record JointResponse
     public JointResponse With(ConsultationEvent change) =>
         change switch
         {
-            ResponseBegun it => this with
+            ResponseBegun begun => this with
             {
                 State = ResponseState.Drafting,
-                Lead = it.Lead,
-                Centres = it.Centres,
-                Language = it.Language,
-                Quorum = it.Quorum,
-                HidesVerdicts = it.HidesVerdicts,
-                DraftingSince = it.At,
-                LeftToOperator = it.LeftToOperator,
-                LeadFinishes = it.LeadFinishes,
-                WaitsForReview = it.WaitsForReview,
+                Lead = begun.Lead,
+                Centres = begun.Centres,
+                Language = begun.Language,
+                Quorum = begun.Quorum,
+                HidesVerdicts = begun.HidesVerdicts,
+                DraftingSince = begun.At,
+                LeftToOperator = begun.LeftToOperator,
+                LeadFinishes = begun.LeadFinishes,
+                WaitsForReview = begun.WaitsForReview,
             },
-            SectionWritten it => this with
+            SectionWritten written => this with
             {
                 Sections =
-                    it.Section.Number > Sections.Length
-                        ? Sections.Add(it.Section)
-                        : Sections.SetItem(it.Section.Number - 1, it.Section),
-                Order = Order is { } order && !order.Contains(it.Section.Number) ? order.Add(it.Section.Number) : Order,
+                    written.Section.Number > Sections.Length
+                        ? Sections.Add(written.Section)
+                        : Sections.SetItem(written.Section.Number - 1, written.Section),
+                Order =
+                    Order is { } order && !order.Contains(written.Section.Number)
+                        ? order.Add(written.Section.Number)
+                        : Order,
             },
-            SectionsArranged it => this with { Order = it.Numbers },
-            AmendmentProposed it => With(it),
-            AmendmentAccepted it => this with { OpenAmendments = [.. OpenAmendments.Where(open => open.Id != it.Id)] },
-            AmendmentRejected it => this with { OpenAmendments = [.. OpenAmendments.Where(open => open.Id != it.Id)] },
-            Commented it => this with { Comments = it.Id },
+            SectionsArranged arranged => this with { Order = arranged.Numbers },
+            AmendmentProposed proposed => With(proposed),
+            AmendmentAccepted accepted => this with
+            {
+                OpenAmendments = [.. OpenAmendments.Where(open => open.Id != accepted.Id)],
+            },
+            AmendmentRejected rejected => this with
+            {
+                OpenAmendments = [.. OpenAmendments.Where(open => open.Id != rejected.Id)],
+            },
+            Commented commented => this with { Comments = commented.Id },
             ResponseFrozen => this with { State = ResponseState.Frozen },
-            SigningBegun it => this with { State = ResponseState.Signing, SigningSince = it.At },
-            ResponseReopened it => WithoutEnding().With(it),
-            ResponseAbandoned { TellsParties: true } it => With(it with { TellsParties = false })
-                .TellingOfEnd(PartyChangeKind.GivenUp, actor: it.ReasonHash is null ? null : Lead),
+            SigningBegun begun => this with { State = ResponseState.Signing, SigningSince = begun.At },
+            ResponseReopened reopened => WithoutEnding().With(reopened),
+            ResponseAbandoned { TellsParties: true } abandoned => With(abandoned with { TellsParties = false })
+                .TellingOfEnd(PartyChangeKind.GivenUp, actor: abandoned.ReasonHash is null ? null : Lead),
             ResponseAbandoned { ReasonHash: null } => this with { State = ResponseState.Abandoned },
-            ResponseAbandoned it => this with
+            ResponseAbandoned abandoned => this with
             {
                 State = ResponseState.Abandoned,
-                ReasonHash = it.ReasonHash,
+                ReasonHash = abandoned.ReasonHash,
                 StoppedIn = null,
             },
-            VerdictGiven it => AfterAnswerOf(it.Verdict.Centre) with { Verdicts = With(it.Verdict) },
+            VerdictGiven given => AfterAnswerOf(given.Verdict.Centre) with { Verdicts = With(given.Verdict) },
             HeadlineChanged => this with
             {
                 Verdicts = [.. Verdicts.Select(it => it with { IsForEarlierHeadline = true })],
             },
-            CentresReminded it => this with { RemindedFor = it.For, Reminders = Reminders + 1 },
-            SignOffEnded it => this with { SignOff = it.Outcome },
-            SignOffResumed it => WithoutEnding().With(it),
+            CentresReminded reminded => this with { RemindedFor = reminded.For, Reminders = Reminders + 1 },
+            SignOffEnded ended => this with { SignOff = ended.Outcome },
+            SignOffResumed resumed => WithoutEnding().With(resumed),
             ResponseReady => this with { State = ResponseState.Ready },
             ResponseNotReady => this with { State = ResponseState.Signing },
-            FindingConfirmed it => this with { Confirmed = Confirmed.Add(it.Id) },
-            ResponseFileFixed it => this with { FixedFile = it.File },
+            FindingConfirmed confirmed => this with { Confirmed = Confirmed.Add(confirmed.Id) },
+            ResponseFileFixed fileFixed => this with { FixedFile = fileFixed.File },
 
             // The reminders that fell due meanwhile are not made up for.
-            ResponseFileDiscarded it => this with { FixedFile = null, RemindedFor = it.At },
-            ResponseSubmitted { TellsParties: true } it => With(it with { TellsParties = false }).TellingOnceSent(),
-            ResponseSubmitted it => this with
+            ResponseFileDiscarded discarded => this with { FixedFile = null, RemindedFor = discarded.At },
+            ResponseSubmitted { TellsParties: true } submitted => With(submitted with { TellsParties = false })
+                .TellingOnceSent(),
+            ResponseSubmitted submitted => this with
             {
                 State = ResponseState.Submitted,
-                Submission = it.Submission,
+                Submission = submitted.Submission,
                 FixedFile = null,
                 Unseen = Unseen.RemoveAll(unseen => !unseen.IsAboutHearing()),
             },
-            SubmissionChanged it => With(it),
-            OutcomeRecorded it => this with { Submission = Submission! with { Outcome = it.Points } },
-            ResponseRedacted it => With(it),
-            PartyAdded it => With(it),
-            PartyLeft it => With(it),
-            LeadChanged it => With(it),
-            PartyChangesSeen it => With(it),
-            SpeakersChosen it => this with { ChosenSpeakers = it.Speakers },
-            TextReplaced it => this with { Replaced = Replaced.Add(it) },
-            ReplacementSeen it => this with
+            SubmissionChanged changed => With(changed),
+            OutcomeRecorded recorded => this with { Submission = Submission! with { Outcome = recorded.Points } },
+            ResponseRedacted redacted => With(redacted),
+            PartyAdded added => With(added),
+            PartyLeft left => With(left),
+            LeadChanged changed => With(changed),
+            PartyChangesSeen seen => With(seen),
+            SpeakersChosen chosen => this with { ChosenSpeakers = chosen.Speakers },
+            TextReplaced replaced => this with { Replaced = Replaced.Add(replaced) },
+            ReplacementSeen seen => this with
             {
-                Replaced = Replaced.RemoveAll(one => (one.Section, one.Of) == (it.Section, it.Of)),
+                Replaced = Replaced.RemoveAll(one => (one.Section, one.Of) == (seen.Section, seen.Of)),
             },
             _ => this,
         };

@@ -8,12 +8,12 @@ namespace NetworkBackend.Consultations;
 internal static class Notices
 {
     /// <summary>Notifies all participants, including the one that made the change, or only those concerned.</summary>
-    public static IEnumerable<Statement> Of(AppliedEvent<Consultation, ConsultationEvent> it)
+    public static IEnumerable<Statement> Of(AppliedEvent<Consultation, ConsultationEvent> applied)
     {
-        var centres = it.After.Response.Centres;
-        return it.Change switch
+        var centres = applied.After.Response.Centres;
+        return applied.Change switch
         {
-            ConsultationChanged when it.After.Milestones != it.Before.Milestones => Notify(
+            ConsultationChanged when applied.After.Milestones != applied.Before.Milestones => Notify(
                 "consultation.plan_moved",
                 centres
             ),
@@ -21,7 +21,7 @@ internal static class Notices
             PartyAdded => Notify("response.party_added", centres),
             PartyLeft =>
             [
-                .. Notify("response.party_left", it.Before.Response.Centres),
+                .. Notify("response.party_left", applied.Before.Response.Centres),
                 .. Notify("response.findings_open", HeldUp()),
             ],
             LeadChanged => Notify("response.lead_changed", centres),
@@ -39,40 +39,41 @@ internal static class Notices
             CentresReminded reminded => Notify("response.reminder", reminded.Centres),
             SectionWritten written => Notify(
                 "response.signature_lapsed",
-                LapsedBy(it),
+                LapsedBy(applied),
                 JournalJson.Write(ImmutableArray.Create(written.Section.Number))
             ),
             HeadlineChanged => Notify(
                 "response.signature_lapsed",
-                LapsedBy(it),
-                JournalJson.Write(it.After.Response.Parts.Select(part => part.Number))
+                LapsedBy(applied),
+                JournalJson.Write(applied.After.Response.Parts.Select(part => part.Number))
             ),
             SectionsArranged arranged => Notify(
                 "response.signature_lapsed",
-                LapsedBy(it),
-                JournalJson.Write(it.Before.Response.Parts.Select(part => part.Number).Except(arranged.Numbers))
+                LapsedBy(applied),
+                JournalJson.Write(applied.Before.Response.Parts.Select(part => part.Number).Except(arranged.Numbers))
             ),
             _ => [],
         };
 
-        IEnumerable<OrganisationId> HeldUp() => it.After.Response.BlockedBy.Except(it.Before.Response.BlockedBy);
+        IEnumerable<OrganisationId> HeldUp() =>
+            applied.After.Response.BlockedBy.Except(applied.Before.Response.BlockedBy);
 
         IEnumerable<Statement> Notify(string type, IEnumerable<OrganisationId> recipients, string? sections = null) =>
             recipients.Select(centre =>
                 Statement.Of(
                     $"""
                     INSERT INTO notice (centre, seq, type, consultation, at, sections)
-                    VALUES ({centre.Value}, {EventPosition.OfThisEvent}, {type}, {it.Id}, {it.At}, {sections})
+                    VALUES ({centre.Value}, {EventPosition.OfThisEvent}, {type}, {applied.Id}, {applied.At}, {sections})
                     """
                 )
             );
     }
 
     /// <summary>The organisations whose signature on a section became invalid by the change.</summary>
-    private static IEnumerable<OrganisationId> LapsedBy(AppliedEvent<Consultation, ConsultationEvent> it) =>
-        it
+    private static IEnumerable<OrganisationId> LapsedBy(AppliedEvent<Consultation, ConsultationEvent> applied) =>
+        applied
             .After.Response.Verdicts.Where(verdict =>
-                it.After.Response.LapsedOn(verdict).Except(it.Before.Response.LapsedOn(verdict)).Any()
+                applied.After.Response.LapsedOn(verdict).Except(applied.Before.Response.LapsedOn(verdict)).Any()
             )
             .Select(verdict => verdict.Centre);
 }

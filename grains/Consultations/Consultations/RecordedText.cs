@@ -40,25 +40,31 @@ internal sealed record RecordedText(TextRole Role, string Hash)
     public static IEnumerable<RecordedText> In(ConsultationEvent change, string? titleHash) =>
         change switch
         {
-            SectionWritten it => OfSection(it.Section, titleHash),
-            Commented it => [new(TextRole.Comment, it.Stored) { Number = it.Id }],
-            AmendmentProposed { Amendment: var it } =>
+            SectionWritten written => OfSection(written.Section, titleHash),
+            Commented commented => [new(TextRole.Comment, commented.Stored) { Number = commented.Id }],
+            AmendmentProposed { Amendment: var amendment } =>
             [
-                new(TextRole.Amendment, it.Stored) { Number = it.Id, Proposal = it },
+                new(TextRole.Amendment, amendment.Stored) { Number = amendment.Id, Proposal = amendment },
             ],
-            AmendmentRejected it => [new(TextRole.Amendment, it.ReasonHash) { Number = it.Id }],
-            VerdictGiven { Verdict: { TextHash: { } hash } it } =>
+            AmendmentRejected rejected => [new(TextRole.Amendment, rejected.ReasonHash) { Number = rejected.Id }],
+            VerdictGiven { Verdict: { TextHash: { } hash } verdict } =>
             [
-                new(TextRole.Statement, hash) { Party = it.Centre },
+                new(TextRole.Statement, hash) { Party = verdict.Centre },
             ],
-            ResponseReopened it => Of(TextRole.Reason, it.ReasonHash),
-            ResponseAbandoned it => Of(TextRole.Reason, it.ReasonHash),
-            ResponseSubmitted { Submission: var it } => [new(TextRole.File, it.Stored), .. OfDispatch(it.Facts)],
+            ResponseReopened reopened => Of(TextRole.Reason, reopened.ReasonHash),
+            ResponseAbandoned abandoned => Of(TextRole.Reason, abandoned.ReasonHash),
+            ResponseSubmitted { Submission: var submission } =>
+            [
+                new(TextRole.File, submission.Stored),
+                .. OfDispatch(submission.Facts),
+            ],
 
             // An unsent file is not listed as erased: any erasure discards it, and the same bytes can be made again.
-            ResponseFileFixed it => OfDispatch(it.File.Facts),
-            SubmissionChanged it => OfDispatch(it.Facts),
-            OutcomeRecorded it => it.Points.SelectMany(point => Of(TextRole.Receipt, point.Asked, point.Note)),
+            ResponseFileFixed fileFixed => OfDispatch(fileFixed.File.Facts),
+            SubmissionChanged changed => OfDispatch(changed.Facts),
+            OutcomeRecorded recorded => recorded.Points.SelectMany(point =>
+                Of(TextRole.Receipt, point.Asked, point.Note)
+            ),
             _ => [],
         };
 

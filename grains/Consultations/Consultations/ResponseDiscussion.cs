@@ -27,19 +27,19 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
     public async Task<(StoredText? Stored, Refusal? Refusal)> Check(
         ConsultationId id,
         int section,
-        ProposedAmendment it,
+        ProposedAmendment amendment,
         CancellationToken cancellation
     )
     {
-        if (await SectionHistory.At(readModel, id, section, it.BasedOn, cancellation) is not { } basedOn)
+        if (await SectionHistory.At(readModel, id, section, amendment.BasedOn, cancellation) is not { } basedOn)
         {
             return (null, ConsultationRefusals.NoSectionVersion);
         }
 
         var body = await texts.Body(basedOn.Stored, cancellation);
-        return new Replacement(it.From, it.To, it.Text).Check(body) is { } refusal
+        return new Replacement(amendment.From, amendment.To, amendment.Text).Check(body) is { } refusal
             ? (null, refusal)
-            : (WrittenText.Salted(it.Text), null);
+            : (WrittenText.Salted(amendment.Text), null);
     }
 
     /// <summary>Merges an open amendment with all edits made since.</summary>
@@ -308,7 +308,12 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         merged switch
         {
             null => new("", "", 0, 0), // the text that it replaces was redacted
-            { Conflict: { } it } => new(it.Wanted, it.Now, it.From, it.From + it.Now.Length),
+            { Conflict: { } conflict } => new(
+                conflict.Wanted,
+                conflict.Now,
+                conflict.From,
+                conflict.From + conflict.Now.Length
+            ),
             _ => null,
         };
 

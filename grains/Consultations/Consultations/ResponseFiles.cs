@@ -17,14 +17,14 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     /// <summary>The current response, for participants. Uses the organisations' current names, or for a submission those of its time.</summary>
     public async Task<ResponseFile> Current(Consultation of, ResponseFormat format, CancellationToken cancellation)
     {
-        var it = of.Response;
-        return it.FinalFile is not { } submission
+        var response = of.Response;
+        return response.FinalFile is not { } submission
                 ? await Make(
                     of,
                     format,
                     new(false, of.Deadline),
-                    await Names(it, cancellation),
-                    await Sender(it, null, cancellation),
+                    await Names(response, cancellation),
+                    await Sender(response, null, cancellation),
                     cancellation
                 )
             : submission.Format == format && await Submitted(of, cancellation) is { } file ? file
@@ -55,17 +55,17 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     /// <summary>The file as it would be submitted at the given time.</summary>
     public async Task<(ResponseFile File, ImmutableArray<NamedCentre> Names, StoredText Sender)> Final(
         Consultation of,
-        NewSubmission it,
+        NewSubmission submission,
         DateTimeOffset at,
         CancellationToken cancellation
     )
     {
         var (names, sender) = (
             await Names(of.Response, cancellation),
-            await Sender(of.Response, it.Contact, cancellation)
+            await Sender(of.Response, submission.Contact, cancellation)
         );
         return (
-            await Make(of, it.Format, new(true, at), names, sender, cancellation),
+            await Make(of, submission.Format, new(true, at), names, sender, cancellation),
             names,
             WrittenText.Salted(JournalJson.Write(sender))
         );
@@ -155,11 +155,11 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         ResponseSender sender
     )
     {
-        var it = of.Response;
-        var shown = it.ShowsVerdicts ? it.Named.ToArray() : [];
+        var jointResponse = of.Response;
+        var shown = jointResponse.ShowsVerdicts ? jointResponse.Named.ToArray() : [];
 
         // Empty sections are not in the letter, and the others are numbered in its order.
-        var parts = it.Parts.Where(section => section.Bytes > 0).ToArray();
+        var parts = jointResponse.Parts.Where(section => section.Bytes > 0).ToArray();
         var places = parts.Index().ToDictionary(one => one.Item.Number, one => one.Index + 1);
         var bodies = await texts.Bodies(
             [
@@ -172,11 +172,11 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         );
         var name = names.ToDictionary(one => one.Id, one => one.Name);
         ExportedResponse response = new(
-            it.Language,
+            jointResponse.Language,
             TitleOf(of),
             of.Profile.Issuer,
             of.Profile.Reference ?? "",
-            LeadOf(it, name),
+            LeadOf(jointResponse, name),
             day,
             [
                 .. parts.Select(section => new ResponseSection(
@@ -188,20 +188,20 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             [
                 .. shown.Select(verdict => new OrganisationVerdict(
                     name[verdict.Centre],
-                    Word(verdict.Verdict, it.Rules),
+                    Word(verdict.Verdict, jointResponse.Rules),
                     verdict.At,
                     [.. verdict.Except.Where(places.ContainsKey).Select(number => places[number])],
                     verdict.TextHash is { } words ? bodies[words] : ""
                 )
                 {
                     IsReservation = verdict.IsReservation,
-                    IsForEarlierDraft = !it.LapsedOn(verdict).IsEmpty,
+                    IsForEarlierDraft = !jointResponse.LapsedOn(verdict).IsEmpty,
                 }),
             ]
         )
         {
             Sender = sender,
-            AreSignersSenders = it.Rules.SignersReplaceSender && !it.IsLeadSender,
+            AreSignersSenders = jointResponse.Rules.SignersReplaceSender && !jointResponse.IsLeadSender,
         };
 
         // On the thread pool, because a long response takes a while and the grain serves others meanwhile.

@@ -67,18 +67,18 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
     }
 
     /// <summary>Replaces the texts by their hashes, and returns the texts to store.</summary>
-    /// <param name="it">The details of a submission.</param>
+    /// <param name="change">The details of a submission.</param>
     /// <param name="isSalted">True for those of a fixed file, which must share no text with a discarded one.</param>
     public static (SubmissionChange Facts, ImmutableArray<StoredText> Stored) Lines(
-        SubmissionChange it,
+        SubmissionChange change,
         bool isSalted = false
     )
     {
-        var stored = new[] { it.Channel, it.Receipt, it.Reference }
+        var stored = new[] { change.Channel, change.Receipt, change.Reference }
             .Select(line => line is null ? null : ToStore(line))
             .ToArray();
         return (
-            it with
+            change with
             {
                 Channel = stored[0]?.Hash,
                 Receipt = stored[1]?.Hash,

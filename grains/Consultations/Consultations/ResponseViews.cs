@@ -12,25 +12,25 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
 {
     public ConsultationView View(ConsultationId id, Versioned<Consultation> of, Caller by, bool coordinates = false)
     {
-        var it = of.State;
+        var consultation = of.State;
         return new(
             Id: id,
-            Revision: it.Revision,
-            Version: it.Response.Concerns(by) ? of.Version : 0,
-            State: it.State,
-            Owner: it.Owner,
-            Profile: it.Profile,
-            Deadline: it.Deadline,
-            Rule: it.Rule,
-            Plan: it.Milestones,
-            Response: it.Response.Concerns(by) || it.Response.State == ResponseState.Submitted
-                ? it.Response.State
+            Revision: consultation.Revision,
+            Version: consultation.Response.Concerns(by) ? of.Version : 0,
+            State: consultation.State,
+            Owner: consultation.Owner,
+            Profile: consultation.Profile,
+            Deadline: consultation.Deadline,
+            Rule: consultation.Rule,
+            Plan: consultation.Milestones,
+            Response: consultation.Response.Concerns(by) || consultation.Response.State == ResponseState.Submitted
+                ? consultation.Response.State
                 : null,
-            Forecast: it.Response.Concerns(by) ? Forecast(it) : null
+            Forecast: consultation.Response.Concerns(by) ? Forecast(consultation) : null
         )
         {
-            Declined = by.IsOperator || by.Organisation is not null ? it.Declined : [],
-            Actions = new AllowedActions(it, by, clock.GetUtcNow()).OnConsultation(coordinates),
+            Declined = by.IsOperator || by.Organisation is not null ? consultation.Declined : [],
+            Actions = new AllowedActions(consultation, by, clock.GetUtcNow()).OnConsultation(coordinates),
         };
     }
 
@@ -41,18 +41,18 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
         CancellationToken cancellation
     )
     {
-        var it = of.State.Response;
+        var response = of.State.Response;
         var isOpen = of.State.NotOpenTo(by, clock.GetUtcNow()) is null;
         AllowedActions allowed = new(of.State, by, clock.GetUtcNow());
         var verdicts = ImmutableArray.CreateBuilder<VerdictView>();
-        foreach (var centre in it.Centres)
+        foreach (var centre in response.Centres)
         {
-            var given = it.Verdicts.FirstOrDefault(one => one.Centre == centre);
-            var shows = given is not null && (it.ShowsVerdicts || by.Organisation == centre);
+            var given = response.Verdicts.FirstOrDefault(one => one.Centre == centre);
+            var shows = given is not null && (response.ShowsVerdicts || by.Organisation == centre);
             var words = shows && given?.TextHash is { } hash ? await texts.Body(hash, cancellation) : null;
             verdicts.Add(
                 shows
-                    ? new(centre, given!.Verdict, true, given.At, given.Except, words, it.LapsedOn(given))
+                    ? new(centre, given!.Verdict, true, given.At, given.Except, words, response.LapsedOn(given))
                     {
                         IsForEarlierHeadline = given.IsForEarlierHeadline,
                     }
@@ -63,32 +63,32 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
         return new(
             Consultation: id,
             Version: of.Version,
-            State: it.State,
-            Lead: it.Lead,
-            Centres: it.Centres,
-            Language: it.Language,
-            Quorum: it.Quorum,
-            HidesVerdicts: it.HidesVerdicts,
-            Sections: [.. it.Parts.Select(section => section.Summary)],
+            State: response.State,
+            Lead: response.Lead,
+            Centres: response.Centres,
+            Language: response.Language,
+            Quorum: response.Quorum,
+            HidesVerdicts: response.HidesVerdicts,
+            Sections: [.. response.Parts.Select(section => section.Summary)],
             Verdicts: verdicts.ToImmutable(),
-            OpenFindings: it.Shown(by).Count(finding => !it.Confirmed.Contains(finding.Finding.Id)),
-            ForSignersOnly: it.ForSignersOnly,
-            Reason: it.ReasonHash is { } reason ? await texts.Body(reason, cancellation) : null
+            OpenFindings: response.Shown(by).Count(finding => !response.Confirmed.Contains(finding.Finding.Id)),
+            ForSignersOnly: response.ForSignersOnly,
+            Reason: response.ReasonHash is { } reason ? await texts.Body(reason, cancellation) : null
         )
         {
-            Deleted = [.. it.Deleted.Select(section => section.Summary)],
-            Kind = it.Kind,
-            Speakers = it.Speakers,
-            Characters = of.State.IsOpEd ? await Characters(it, cancellation) : null,
-            CanEndSigning = it.ShowsVerdicts && it.CanEndSigning,
-            IsSignOffOver = it.SignOff != SignOffOutcome.None,
-            LeadFinishes = it.LeadFinishes,
-            IsAsking = it.IsAsking,
-            IsStoppedByClock = it.IsStoppedByClock,
-            IfFinished = it.CanBeFinished && it.ShowsVerdicts ? Preview(it) : null,
-            TakesComments = isOpen && it.IsDiscussed && clock.GetUtcNow() <= of.State.Plan.CommentStop,
-            TakesVerdicts = isOpen && it.TakesVerdicts,
-            FixedFile = it.FixedFile?.Hash,
+            Deleted = [.. response.Deleted.Select(section => section.Summary)],
+            Kind = response.Kind,
+            Speakers = response.Speakers,
+            Characters = of.State.IsOpEd ? await Characters(response, cancellation) : null,
+            CanEndSigning = response.ShowsVerdicts && response.CanEndSigning,
+            IsSignOffOver = response.SignOff != SignOffOutcome.None,
+            LeadFinishes = response.LeadFinishes,
+            IsAsking = response.IsAsking,
+            IsStoppedByClock = response.IsStoppedByClock,
+            IfFinished = response.CanBeFinished && response.ShowsVerdicts ? Preview(response) : null,
+            TakesComments = isOpen && response.IsDiscussed && clock.GetUtcNow() <= of.State.Plan.CommentStop,
+            TakesVerdicts = isOpen && response.TakesVerdicts,
+            FixedFile = response.FixedFile?.Hash,
             Actions = allowed.OnResponse(),
             WritableSections = [.. allowed.WritableSections()],
             CallerLeads = allowed.Leads,
@@ -104,18 +104,18 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
         CancellationToken cancellation
     )
     {
-        var (it, isFull) = (of.Response.FinalFile!, of.Response.Concerns(by));
-        var facts = it.Facts;
-        var words = await texts.Bodies([.. it.Texts()], cancellation);
+        var (submission, isFull) = (of.Response.FinalFile!, of.Response.Concerns(by));
+        var facts = submission.Facts;
+        var words = await texts.Bodies([.. submission.Texts()], cancellation);
         var statements = await PrintedStatements(of, cancellation);
-        var names = it.Names.ToDictionary(one => one.Id, one => one.Name);
+        var names = submission.Names.ToDictionary(one => one.Id, one => one.Name);
         return new(
             Consultation: id,
             Revision: of.Revision,
-            Format: it.Format,
-            Hash: it.Hash,
-            Bytes: it.Bytes,
-            At: it.At,
+            Format: submission.Format,
+            Hash: submission.Hash,
+            Bytes: submission.Bytes,
+            At: submission.At,
             Channel: words[facts.Channel],
             Receipt: isFull && facts.Receipt is { } receipt ? words[receipt] : null,
             Reference: facts.Reference is { } reference ? words[reference] : null,
@@ -125,7 +125,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             Update: SubmissionAnnouncement.IdFor(id),
             Outcome:
             [
-                .. it.Outcome.Select(point => new OutcomePoint(
+                .. submission.Outcome.Select(point => new OutcomePoint(
                     words[point.Asked],
                     point.Outcome,
                     point.Note is { } note ? words[note] : null
@@ -136,10 +136,10 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
         {
             Speakers = [.. of.Response.NamedSpeakers],
             IsTitleErased = of.IsTitleErased,
-            IsFileErased = of.Response.Redacted.Contains(it.Stored),
+            IsFileErased = of.Response.Redacted.Contains(submission.Stored),
             LeadFinishes = of.Response.LeadFinishes,
             IsUnsent = facts.IsUnsent,
-            SentAt = facts.SentAt ?? it.At,
+            SentAt = facts.SentAt ?? submission.At,
         };
 
         Signatory SignatoryOf(CentreVerdict given) =>
@@ -184,12 +184,12 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
 
     private Forecast Forecast(Consultation of)
     {
-        var it = of.Response;
+        var response = of.Response;
         return new(
-            it.ShowsVerdicts ? it.Signatures.Count() : null,
-            it.Quorum.AtLeast,
-            it.ShowsVerdicts ? it.Centres.Length - it.Unanswered.Count() : it.Verdicts.Length,
-            it.Centres.Length,
+            response.ShowsVerdicts ? response.Signatures.Count() : null,
+            response.Quorum.AtLeast,
+            response.ShowsVerdicts ? response.Centres.Length - response.Unanswered.Count() : response.Verdicts.Length,
+            response.Centres.Length,
             Oslo.DaysBetween(clock.GetUtcNow(), of.Milestones.SignOffStop)
         );
     }

@@ -15,18 +15,20 @@ internal static partial class SameHearing
     /// </summary>
     private static string? PageOf(string? url)
     {
-        if (!Uri.TryCreate(url?.Trim(), UriKind.Absolute, out var it))
+        if (!Uri.TryCreate(url?.Trim(), UriKind.Absolute, out var uri))
         {
             return null;
         }
 
-        var host = it.IdnHost.StartsWith("www.", StringComparison.Ordinal) ? it.IdnHost["www.".Length..] : it.IdnHost;
-        var query = it
+        var host = uri.IdnHost.StartsWith("www.", StringComparison.Ordinal)
+            ? uri.IdnHost["www.".Length..]
+            : uri.IdnHost;
+        var query = uri
             .Query.TrimStart('?')
             .Split('&', StringSplitOptions.RemoveEmptyEntries)
             .Where(part => host != "regjeringen.no" && !Tracking().IsMatch(part))
             .Order(StringComparer.Ordinal);
-        return $"{host}{(it.IsDefaultPort ? "" : $":{it.Port}")}{it.AbsolutePath.TrimEnd('/')}?{string.Join('&', query)}".ToLowerInvariant();
+        return $"{host}{(uri.IsDefaultPort ? "" : $":{uri.Port}")}{uri.AbsolutePath.TrimEnd('/')}?{string.Join('&', query)}".ToLowerInvariant();
     }
 
     /// <summary>The number of the case, without that of the document: 26/4711 for 26/4711-3.</summary>

@@ -86,9 +86,9 @@ internal sealed record CentreVerdict(
     public ImmutableArray<int> LapsedOn(ImmutableArray<Section> sections) =>
         [
             .. sections
-                .Where(it =>
-                    !Except.Contains(it.Number)
-                    && Read.FirstOrDefault(read => read.Number == it.Number)?.Hash != it.Hash
+                .Where(section =>
+                    !Except.Contains(section.Number)
+                    && Read.FirstOrDefault(read => read.Number == section.Number)?.Hash != section.Hash
                 )
                 .Select(it => it.Number),
         ];

@@ -62,8 +62,8 @@ internal static class SectionHistory
 
     public static ImmutableArray<DifferencePart> PartsOf(Merge merge) =>
         [
-            .. merge.Parts.Select(it => new DifferencePart(
-                it.Kind switch
+            .. merge.Parts.Select(part => new DifferencePart(
+                part.Kind switch
                 {
                     PartKind.Unchanged => DifferenceKind.Unchanged,
                     PartKind.OnlyMine => DifferenceKind.Yours,
@@ -71,9 +71,9 @@ internal static class SectionHistory
                     PartKind.BothTheSame => DifferenceKind.Same,
                     _ => DifferenceKind.Conflict,
                 },
-                it.Base,
-                it.Mine,
-                it.Theirs
+                part.Base,
+                part.Mine,
+                part.Theirs
             )),
         ];
 

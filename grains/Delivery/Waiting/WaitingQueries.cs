@@ -151,18 +151,18 @@ internal sealed class WaitingQueries(
             if ((await GrainFactory.Consultation(id).WaitingFor(staff, centre, cancellation)).Value is { } waiting)
             {
                 tasks.AddRange(
-                    waiting.Steps.Select(it => new WaitingTask(
-                        it.Type,
+                    waiting.Steps.Select(step => new WaitingTask(
+                        step.Type,
                         profile.Title,
-                        profile.IsCancelled || ResponseTasks.IsEnding(it) ? null : it.Until,
+                        profile.IsCancelled || ResponseTasks.IsEnding(step) ? null : step.Until,
                         Consultation: id
                     )
                     {
-                        AskedBy = it.By,
-                        Section = it.Section,
+                        AskedBy = step.By,
+                        Section = step.Section,
                         TextKind = profile.Kind,
-                        Change = it.Change,
-                        IsAskedAgain = it.IsAskedAgain,
+                        Change = step.Change,
+                        IsAskedAgain = step.IsAskedAgain,
                     })
                 );
             }
@@ -226,17 +226,17 @@ internal sealed class WaitingQueries(
         return
         [
             .. invitations.Select(Invitation),
-            .. unread.Select(it =>
-                it.Update.Owner == centre
-                    ? Waits(WaitingTypes.Answered, it) with
+            .. unread.Select(update =>
+                update.Update.Owner == centre
+                    ? Waits(WaitingTypes.Answered, update) with
                     {
                         Deadline = null,
                     }
-                    : Waits(WaitingTypes.Corrected, it) with
+                    : Waits(WaitingTypes.Corrected, update) with
                     {
                         Deadline = null,
-                        AskedBy = it.Update.Owner,
-                        Version = it.Update.Version,
+                        AskedBy = update.Update.Owner,
+                        Version = update.Update.Version,
                     }
             ),
             .. from it in unpublished.SelectMany(it => it)
@@ -257,10 +257,10 @@ internal sealed class WaitingQueries(
             };
         }
 
-        static WaitingTask Waits(string type, UpdateSummary it) =>
-            new(type, it.Texts.FirstOrDefault()?.Title ?? "", it.Update.PublishAt, Update: it.Update.Id)
+        static WaitingTask Waits(string type, UpdateSummary update) =>
+            new(type, update.Texts.FirstOrDefault()?.Title ?? "", update.Update.PublishAt, Update: update.Update.Id)
             {
-                EnglishTitle = it.Texts.FirstOrDefault(text => text.Language == "en")?.Title,
+                EnglishTitle = update.Texts.FirstOrDefault(text => text.Language == "en")?.Title,
             };
     }
 
@@ -269,7 +269,7 @@ internal sealed class WaitingQueries(
             GrainFactory.UpdateQueries.List(
                 staff,
                 filter,
-                last is { Update: var it } ? new(it.Published ?? it.Created, it.Id) : null,
+                last is { Update: var update } ? new(update.Published ?? update.Created, update.Id) : null,
                 AtOnce,
                 cancellation
             )
@@ -451,8 +451,8 @@ internal sealed class WaitingQueries(
                 EnglishTitle = offering.Facts.Texts.FirstOrDefault(text => text.Language == "en")?.Title,
             };
 
-        static DateTimeOffset? Doubtful(OfferingView it) =>
-            it.Facts.Checked is { } on
+        static DateTimeOffset? Doubtful(OfferingView offering) =>
+            offering.Facts.Checked is { } on
                 ? Oslo.InstantAt(on.AddDays(OfferingView.DaysUntilDoubt).ToDateTime(new TimeOnly(12, 0)))
                 : null;
     }

@@ -113,13 +113,13 @@ internal sealed class DeliveryLog(
 
     /// <summary>Records a successful delivery.</summary>
     /// <param name="webhook">The webhook.</param>
-    /// <param name="it">The delivery.</param>
+    /// <param name="delivery">The delivery.</param>
     /// <param name="result">The result of the request.</param>
     /// <param name="isBack">True if the delivery before it failed.</param>
     /// <param name="cancellation">Cancels the operation.</param>
     public Task Taken(
         WebhookId webhook,
-        DueDelivery it,
+        DueDelivery delivery,
         CallResult result,
         bool isBack,
         CancellationToken cancellation
@@ -127,25 +127,25 @@ internal sealed class DeliveryLog(
         Write(
             cancellation,
             [
-                Tried(webhook, it, DeliveryState.Delivered, result, null),
+                Tried(webhook, delivery, DeliveryState.Delivered, result, null),
                 Statement.Of($"DELETE FROM webhook_health WHERE webhook = {webhook.Value}"),
                 .. isBack ? [SentEarlier(webhook, clock.Now())] : (Statement[])[],
-                .. it.What is { IsDeleted: true, Type: not RedactedType }
-                    ? [Overtaken(webhook, it.What)]
+                .. delivery.What is { IsDeleted: true, Type: not RedactedType }
+                    ? [Overtaken(webhook, delivery.What)]
                     : (Statement[])[],
             ]
         );
 
     /// <summary>Records a failed delivery.</summary>
     /// <param name="webhook">The webhook.</param>
-    /// <param name="it">The delivery.</param>
+    /// <param name="delivery">The delivery.</param>
     /// <param name="result">The result of the request.</param>
     /// <param name="next">The time of the next attempt; null to give up.</param>
     /// <param name="health">The webhook's new state.</param>
     /// <param name="cancellation">Cancels the operation.</param>
     public Task NotTaken(
         WebhookId webhook,
-        DueDelivery it,
+        DueDelivery delivery,
         CallResult result,
         DateTimeOffset? next,
         WebhookHealth health,
@@ -153,7 +153,7 @@ internal sealed class DeliveryLog(
     ) =>
         Write(
             cancellation,
-            Tried(webhook, it, next is null ? DeliveryState.Failed : DeliveryState.Pending, result, next),
+            Tried(webhook, delivery, next is null ? DeliveryState.Failed : DeliveryState.Pending, result, next),
             Statement.Of(
                 $"""
                 INSERT INTO webhook_health (webhook, failing, failures, rests) VALUES ({webhook.Value}, {health.Failing}, {(long)
@@ -378,17 +378,17 @@ internal sealed class DeliveryLog(
 
     private Statement Tried(
         WebhookId webhook,
-        DueDelivery it,
+        DueDelivery delivery,
         DeliveryState state,
         CallResult result,
         DateTimeOffset? next
     ) =>
         Statement.Of(
             $"""
-            UPDATE webhook_delivery SET state = {state.ToString()}, attempts = {(long)it.Attempts
+            UPDATE webhook_delivery SET state = {state.ToString()}, attempts = {(long)delivery.Attempts
                 + 1}, attempted = {clock.Now()}, next = {next}, status = {(long?)result.Status},
               error = {result.Error}, took = {(long)result.Took.TotalMilliseconds}
-            WHERE webhook = {webhook.Value} AND id = {it.What.Id}
+            WHERE webhook = {webhook.Value} AND id = {delivery.What.Id}
             """
         );
 

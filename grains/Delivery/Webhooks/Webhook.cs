@@ -45,7 +45,7 @@ internal sealed record Webhook
         Hidden(by) ?? (MayEdit(by, Organisation) ? null : CommonRefusals.NotAnEditor);
 
     public static bool MayRead(Caller by, OrganisationId? organisation) =>
-        organisation is { } it ? by.MayReadFor(it) : by.IsOperator;
+        organisation is { } id ? by.MayReadFor(id) : by.IsOperator;
 
     /// <param name="by">The caller.</param>
     /// <param name="draft">The requested webhook.</param>
@@ -134,23 +134,23 @@ internal sealed record Webhook
     public Webhook With(WebhookEvent change) =>
         change switch
         {
-            WebhookRegistered it => this with
+            WebhookRegistered registered => this with
             {
                 State = WebhookState.Active,
-                Organisation = it.Organisation,
-                Settings = it.Settings,
-                Source = it.Source,
-                SecretOf = it.SecretOf,
-                Registered = it.At,
+                Organisation = registered.Organisation,
+                Settings = registered.Settings,
+                Source = registered.Source,
+                SecretOf = registered.SecretOf,
+                Registered = registered.At,
             },
-            WebhookChanged it => this with { Settings = it.Settings },
-            WebhookRotated it => this with
+            WebhookChanged changed => this with { Settings = changed.Settings },
+            WebhookRotated rotated => this with
             {
-                SecretOf = it.SecretOf,
+                SecretOf = rotated.SecretOf,
                 FormerSecretOf = SecretOf,
-                FormerUntil = it.Until,
+                FormerUntil = rotated.Until,
             },
-            WebhookDisabled it => this with { State = WebhookState.Disabled, Reason = it.Code },
+            WebhookDisabled disabled => this with { State = WebhookState.Disabled, Reason = disabled.Code },
             WebhookEnabled => this with { State = WebhookState.Active, Reason = null },
             WebhookRemoved => this with { State = WebhookState.Unknown, Reason = null },
             _ => this,
@@ -178,13 +178,13 @@ internal sealed record Webhook
         FormerUntil > now ? [SecretOf, FormerSecretOf!] : [SecretOf];
 
     private static bool MayEdit(Caller by, OrganisationId? organisation) =>
-        organisation is { } it ? by.MayEditFor(it) : by.IsOperator;
+        organisation is { } id ? by.MayEditFor(id) : by.IsOperator;
 
-    private static WebhookSettings Clean(WebhookSettings it) =>
+    private static WebhookSettings Clean(WebhookSettings settings) =>
         new(
-            new Uri(it.Address).GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped),
-            [.. it.Types.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)],
-            it.Selection is "" ? null : it.Selection
+            new Uri(settings.Address).GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped),
+            [.. settings.Types.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)],
+            settings.Selection is "" ? null : settings.Selection
         );
 
     private static Refusal? Check(WebhookSettings settings)

@@ -30,34 +30,34 @@ internal sealed class WebhookDefinition : IAggregateDefinition<Webhook, WebhookE
             WebhookChanged => $"changed the URL, the event types or the selection of the webhook {id}",
             WebhookRotated => $"rotated the secret of the webhook {id}",
             WebhookDisabled { Code: null } => $"disabled the webhook {id}",
-            WebhookDisabled it => $"disabled the webhook {id} ({it.Code})",
+            WebhookDisabled disabled => $"disabled the webhook {id} ({disabled.Code})",
             WebhookEnabled => $"enabled the webhook {id}",
             WebhookRemoved => $"removed the webhook {id}",
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Webhook, WebhookEvent> it) =>
-        it.After.Organisation is { } organisation ? [organisation] : [];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Webhook, WebhookEvent> applied) =>
+        applied.After.Organisation is { } organisation ? [organisation] : [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Webhook, WebhookEvent> it) =>
-        it.Change is WebhookRemoved
+    public ImmutableArray<Statement> Rows(AppliedEvent<Webhook, WebhookEvent> applied) =>
+        applied.Change is WebhookRemoved
             ?
             [
-                Statement.Of($"DELETE FROM webhook_row WHERE id = {it.Id}"),
-                Statement.Of($"DELETE FROM webhook_type WHERE webhook = {it.Id}"),
+                Statement.Of($"DELETE FROM webhook_row WHERE id = {applied.Id}"),
+                Statement.Of($"DELETE FROM webhook_type WHERE webhook = {applied.Id}"),
             ]
-            : [.. Row(it), .. Types(it), .. Notice(it)];
+            : [.. Row(applied), .. Types(applied), .. Notice(applied)];
 
     /// <summary>A webhook receives the changes after its registration, or after it was enabled again.</summary>
-    private static ImmutableArray<Statement> Row(AppliedEvent<Webhook, WebhookEvent> it) =>
-        it.Change is WebhookRegistered or WebhookEnabled
+    private static ImmutableArray<Statement> Row(AppliedEvent<Webhook, WebhookEvent> applied) =>
+        applied.Change is WebhookRegistered or WebhookEnabled
             ?
             [
                 Statement.Of(
                     $"""
                     INSERT INTO webhook_row (id, version, organisation, active, since, data)
-                    VALUES ({it.Id}, {it.Version}, {it.After.Organisation?.Value}, {true}, {EventPosition.OfThisEvent}, {JournalJson.Write(
-                        it.After
+                    VALUES ({applied.Id}, {applied.Version}, {applied.After.Organisation?.Value}, {true}, {EventPosition.OfThisEvent}, {JournalJson.Write(
+                        applied.After
                     )})
                     ON CONFLICT (id) DO UPDATE SET version = excluded.version, active = excluded.active, since = excluded.since, data = excluded.data
                     """
@@ -66,29 +66,31 @@ internal sealed class WebhookDefinition : IAggregateDefinition<Webhook, WebhookE
             :
             [
                 Statement.Of(
-                    $"UPDATE webhook_row SET version = {it.Version}, active = {it.After.IsActive}, data = {JournalJson.Write(it.After)} WHERE id = {it.Id}"
+                    $"UPDATE webhook_row SET version = {applied.Version}, active = {applied.After.IsActive}, data = {JournalJson.Write(applied.After)} WHERE id = {applied.Id}"
                 ),
             ];
 
-    private static IEnumerable<Statement> Types(AppliedEvent<Webhook, WebhookEvent> it) =>
-        it.Change is not (WebhookRegistered or WebhookChanged)
+    private static IEnumerable<Statement> Types(AppliedEvent<Webhook, WebhookEvent> applied) =>
+        applied.Change is not (WebhookRegistered or WebhookChanged)
             ? []
             :
             [
-                Statement.Of($"UPDATE webhook_row SET selection = {it.After.Settings!.Selection} WHERE id = {it.Id}"),
-                Statement.Of($"DELETE FROM webhook_type WHERE webhook = {it.Id}"),
-                .. (it.After.Settings.Types.IsEmpty ? [AllTypes] : it.After.Settings.Types).Select(type =>
-                    Statement.Of($"INSERT INTO webhook_type (type, webhook) VALUES ({type}, {it.Id})")
+                Statement.Of(
+                    $"UPDATE webhook_row SET selection = {applied.After.Settings!.Selection} WHERE id = {applied.Id}"
+                ),
+                Statement.Of($"DELETE FROM webhook_type WHERE webhook = {applied.Id}"),
+                .. (applied.After.Settings.Types.IsEmpty ? [AllTypes] : applied.After.Settings.Types).Select(type =>
+                    Statement.Of($"INSERT INTO webhook_type (type, webhook) VALUES ({type}, {applied.Id})")
                 ),
             ];
 
-    private static IEnumerable<Statement> Notice(AppliedEvent<Webhook, WebhookEvent> it) =>
-        it is { Change: WebhookDisabled { Code: not null }, After.Organisation: { } organisation }
+    private static IEnumerable<Statement> Notice(AppliedEvent<Webhook, WebhookEvent> applied) =>
+        applied is { Change: WebhookDisabled { Code: not null }, After.Organisation: { } organisation }
             ?
             [
                 Statement.Of(
                     $"""
-                    INSERT INTO webhook_notice (organisation, seq, type, webhook, at) VALUES ({organisation.Value}, {EventPosition.OfThisEvent}, {"webhook.disabled"}, {it.Id}, {it.At})
+                    INSERT INTO webhook_notice (organisation, seq, type, webhook, at) VALUES ({organisation.Value}, {EventPosition.OfThisEvent}, {"webhook.disabled"}, {applied.Id}, {applied.At})
                     """
                 ),
             ]

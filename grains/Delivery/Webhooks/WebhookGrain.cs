@@ -42,7 +42,7 @@ internal sealed partial class WebhookGrain(
         CancellationToken cancellation
     )
     {
-        var exists = draft.Organisation is not { } it || await GrainFactory.HasOrganisation(it, cancellation);
+        var exists = draft.Organisation is not { } id || await GrainFactory.HasOrganisation(id, cancellation);
         var others =
             draft.Organisation is null && !command.By.IsOperator
                 ? null
@@ -59,8 +59,8 @@ internal sealed partial class WebhookGrain(
             : [];
         var outcome = await Record(
             command,
-            it =>
-                it.Register(
+            webhook =>
+                webhook.Register(
                     command.By,
                     draft,
                     command.Id,
@@ -72,10 +72,10 @@ internal sealed partial class WebhookGrain(
             command.Id,
             cancellation
         );
-        return outcome.Select(it =>
-            it with
+        return outcome.Select(webhook =>
+            webhook with
             {
-                SameAddress = [.. listed.Where(other => other.Address == it.Address).Select(other => other.Id)],
+                SameAddress = [.. listed.Where(other => other.Address == webhook.Address).Select(other => other.Id)],
             }
         );
     }
@@ -195,13 +195,13 @@ internal sealed partial class WebhookGrain(
 
         var pause = await PausedUntil(cancellation);
         var page = await deliveries.Page(Id, state, after, limit, cancellation);
-        return page.Select(it =>
-                it with
+        return page.Select(delivery =>
+                delivery with
                 {
                     Next =
                         !Journal.Durable.State.IsActive ? null
-                        : it.Next < pause ? pause
-                        : it.Next,
+                        : delivery.Next < pause ? pause
+                        : delivery.Next,
                 }
             )
             .ToImmutableArray();
@@ -256,12 +256,12 @@ internal sealed partial class WebhookGrain(
         using SemaphoreSlim free = new(SideBySide);
         var isDelivered = true;
         await Task.WhenAll(
-            due.Select(async it =>
+            due.Select(async delivery =>
             {
                 await free.WaitAsync();
                 try
                 {
-                    if (isDelivered && !await DeliverOne(it, health))
+                    if (isDelivered && !await DeliverOne(delivery, health))
                     {
                         isDelivered = false;
                     }

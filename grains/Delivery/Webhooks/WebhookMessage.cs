@@ -18,31 +18,31 @@ internal static class WebhookMessage
 
     /// <summary>The body, the same for each attempt.</summary>
     /// <param name="source">The URL of this installation's changes.</param>
-    /// <param name="it">The notification.</param>
-    public static byte[] Body(string source, WebhookNotification it)
+    /// <param name="notification">The notification.</param>
+    public static byte[] Body(string source, WebhookNotification notification)
     {
         using MemoryStream stream = new();
         using (Utf8JsonWriter json = new(stream))
         {
             json.WriteStartObject();
             json.WriteString("specversion", "1.0");
-            json.WriteString("id", it.Id);
+            json.WriteString("id", notification.Id);
             json.WriteString("source", source);
-            json.WriteString("type", TypeOf(it.Type));
-            json.WriteString("subject", $"{it.Resource}/{it.ResourceId}");
-            json.WriteString("time", Time(it.At));
-            json.WriteString("timestamp", Time(it.At)); // the name in Standard Webhooks
+            json.WriteString("type", TypeOf(notification.Type));
+            json.WriteString("subject", $"{notification.Resource}/{notification.ResourceId}");
+            json.WriteString("time", Time(notification.At));
+            json.WriteString("timestamp", Time(notification.At)); // the name in Standard Webhooks
             json.WriteString("datacontenttype", "application/json");
             json.WriteStartObject("data");
-            json.WriteNumber("seq", it.Seq);
-            json.WriteString("type", it.Type);
-            json.WriteString("resource", it.Resource);
-            json.WriteString("id", it.ResourceId);
-            json.WriteNumber("revision", it.Revision);
-            json.WriteString("at", Time(it.At));
-            json.WriteBoolean("deleted", it.IsDeleted);
-            json.WriteString("url", ChangedThing.UrlOf(it.Resource, it.ResourceId));
-            WriteRelated(json, RelatedUrls.Of(it.Resource, it.ResourceId));
+            json.WriteNumber("seq", notification.Seq);
+            json.WriteString("type", notification.Type);
+            json.WriteString("resource", notification.Resource);
+            json.WriteString("id", notification.ResourceId);
+            json.WriteNumber("revision", notification.Revision);
+            json.WriteString("at", Time(notification.At));
+            json.WriteBoolean("deleted", notification.IsDeleted);
+            json.WriteString("url", ChangedThing.UrlOf(notification.Resource, notification.ResourceId));
+            WriteRelated(json, RelatedUrls.Of(notification.Resource, notification.ResourceId));
             json.WriteEndObject();
             json.WriteEndObject();
         }

@@ -23,17 +23,18 @@ internal sealed class FileDefinition : IAggregateDefinition<StoredFile, FileEven
     public string Act(string id, FileEvent change) =>
         change switch
         {
-            FileStored { Number: 1 } it => $"stored the file {id} for {it.Owner}",
-            FileStored it => $"stored the file {id} for {it.Owner}, version {it.Number} of {it.Address}",
+            FileStored { Number: 1 } stored => $"stored the file {id} for {stored.Owner}",
+            FileStored stored =>
+                $"stored the file {id} for {stored.Owner}, version {stored.Number} of {stored.Address}",
             FileRemoved => $"erased the file {id}",
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<StoredFile, FileEvent> it) =>
-        it.After.Owner is { } owner ? [owner] : [];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<StoredFile, FileEvent> applied) =>
+        applied.After.Owner is { } owner ? [owner] : [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<StoredFile, FileEvent> it) =>
-        it.Change is FileRemoved { WasPublic: true }
-            ? [PublicChanges.Of("file.removed", "file", it.Id, it.Version, it.At, deleted: true)]
+    public ImmutableArray<Statement> Rows(AppliedEvent<StoredFile, FileEvent> applied) =>
+        applied.Change is FileRemoved { WasPublic: true }
+            ? [PublicChanges.Of("file.removed", "file", applied.Id, applied.Version, applied.At, deleted: true)]
             : [];
 }

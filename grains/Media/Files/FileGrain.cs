@@ -63,8 +63,8 @@ internal sealed class FileGrain(
         return (
             await Record(
                 command,
-                it =>
-                    it.Remove(
+                file =>
+                    file.Remove(
                         command.By,
                         uses.Any(use => use.IsShown),
                         uses.Any(use => use.Audience == PictureAudience.Everybody)
@@ -80,7 +80,9 @@ internal sealed class FileGrain(
 
     public async Task<Outcome<FileView>> See(Caller by, CancellationToken cancellation)
     {
-        var found = await Current(cancellation) is { } it ? await View(it, cancellation) : FileRefusals.NotFound;
+        var found = await Current(cancellation) is { } current
+            ? await View(current, cancellation)
+            : FileRefusals.NotFound;
         return
             !found.Succeeded
             || by.MayReadFor(found.Value.Owner)

@@ -88,12 +88,12 @@ internal static class FileTables
     /// <summary>Erases files that an update showed and no longer shows, unless something else shows them or did.</summary>
     public static ImmutableArray<Statement> EraseWith(ImmutableArray<FileId> files, UpdateId update) =>
         [
-            .. files.SelectMany(it =>
+            .. files.SelectMany(id =>
                 Erase(
                     Statement.Of(
                         $"""
-                        SELECT id FROM file WHERE id = {it.Value} AND NOT EXISTS (
-                          SELECT 1 FROM file_use u WHERE u.file = {it.Value} AND NOT (u.kind = 'update' AND u.id = {update.Value}))
+                        SELECT id FROM file WHERE id = {id.Value} AND NOT EXISTS (
+                          SELECT 1 FROM file_use u WHERE u.file = {id.Value} AND NOT (u.kind = 'update' AND u.id = {update.Value}))
                         """
                     )
                 )

@@ -62,7 +62,7 @@ internal sealed record StoredFile
     public StoredFile With(FileEvent change) =>
         change switch
         {
-            FileStored it => this with { Owner = it.Owner },
+            FileStored stored => this with { Owner = stored.Owner },
             FileRemoved => this with { IsRemoved = true },
             _ => this,
         };

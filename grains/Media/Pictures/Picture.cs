@@ -59,8 +59,8 @@ internal sealed record Picture
     public Picture With(PictureEvent change) =>
         change switch
         {
-            PictureStored it => this with { Owner = it.Owner },
-            PictureDescribed it => this with { Caption = it.Hash },
+            PictureStored stored => this with { Owner = stored.Owner },
+            PictureDescribed described => this with { Caption = described.Hash },
             PictureRemoved => this with { IsRemoved = true },
             _ => this,
         };

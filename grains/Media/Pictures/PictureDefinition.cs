@@ -23,35 +23,43 @@ internal sealed class PictureDefinition : IAggregateDefinition<Picture, PictureE
     public string Act(string id, PictureEvent change) =>
         change switch
         {
-            PictureStored it => $"stored the picture {id} for {it.Owner}",
+            PictureStored stored => $"stored the picture {id} for {stored.Owner}",
             PictureDescribed => $"changed the description of the picture {id}",
             PictureRemoved => $"removed the picture {id}",
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Picture, PictureEvent> it) =>
-        it.After.Owner is { } owner ? [owner] : [];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Picture, PictureEvent> applied) =>
+        applied.After.Owner is { } owner ? [owner] : [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Picture, PictureEvent> it) =>
-        it.Change switch
+    public ImmutableArray<Statement> Rows(AppliedEvent<Picture, PictureEvent> applied) =>
+        applied.Change switch
         {
-            PictureDescribed change => Changes(it, "picture.described", change.Followers, deleted: false),
-            PictureRemoved change => Changes(it, "picture.removed", change.Followers, deleted: true),
+            PictureDescribed change => Changes(applied, "picture.described", change.Followers, deleted: false),
+            PictureRemoved change => Changes(applied, "picture.removed", change.Followers, deleted: true),
             _ => [],
         };
 
     private static ImmutableArray<Statement> Changes(
-        AppliedEvent<Picture, PictureEvent> it,
+        AppliedEvent<Picture, PictureEvent> applied,
         string type,
         PictureFollowers? followers,
         bool deleted
     ) =>
         followers is null or { IsEverybody: true }
-            ? [PublicChanges.Of(type, "picture", it.Id, it.Version, it.At, deleted)]
+            ? [PublicChanges.Of(type, "picture", applied.Id, applied.Version, applied.At, deleted)]
             :
             [
                 .. followers.Networks.Select(network =>
-                    PublicChanges.OfMembers(network.Value, type, "picture", it.Id, it.Version, it.At, deleted)
+                    PublicChanges.OfMembers(
+                        network.Value,
+                        type,
+                        "picture",
+                        applied.Id,
+                        applied.Version,
+                        applied.At,
+                        deleted
+                    )
                 ),
             ];
 }

@@ -159,7 +159,7 @@ internal sealed class PictureGrain(
         (await PictureUses.Of(readModel, Id, cancellation)).IsEmpty ? await Remove(command, cancellation) : Id;
 
     public async Task<Outcome<PictureView>> Get(CancellationToken cancellation) =>
-        await Current(cancellation) is { } it ? await View(it, cancellation) : PictureRefusals.NotFound;
+        await Current(cancellation) is { } current ? await View(current, cancellation) : PictureRefusals.NotFound;
 
     protected override Task<Outcome<Versioned<Picture>>> Append(
         Command command,

@@ -104,16 +104,16 @@ internal static class PictureUses
         var changed = after.Pictures.Except(before.Audience == after.Audience ? before.Pictures : []);
         return
         [
-            .. removed.Select(it =>
+            .. removed.Select(pictureId =>
                 Statement.Of(
-                    $"UPDATE picture_use SET audience = 0 WHERE picture = {it.Value} AND kind = {kind} AND id = {id}"
+                    $"UPDATE picture_use SET audience = 0 WHERE picture = {pictureId.Value} AND kind = {kind} AND id = {id}"
                 )
             ),
-            .. changed.Select(it =>
+            .. changed.Select(pictureId =>
                 Statement.Of(
                     $"""
                     INSERT INTO picture_use (picture, kind, id, audience, widest)
-                    VALUES ({it.Value}, {kind}, {id}, {(long)after.Audience}, {(long)after.Audience})
+                    VALUES ({pictureId.Value}, {kind}, {id}, {(long)after.Audience}, {(long)after.Audience})
                     ON CONFLICT (picture, kind, id) DO UPDATE SET audience = excluded.audience,
                       widest = CASE WHEN excluded.widest > picture_use.widest THEN excluded.widest ELSE picture_use.widest END
                     """

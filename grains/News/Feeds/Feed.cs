@@ -90,9 +90,9 @@ internal sealed record Feed
     public Feed With(FeedEvent change) =>
         change switch
         {
-            EntryLeft it => this with { Pins = Without(it.Update) },
-            EntryPinned it => this with { Pins = Without(it.Update).Add(new(it.Update, it.Until)) },
-            EntryUnpinned it => this with { Pins = Without(it.Update) },
+            EntryLeft left => this with { Pins = Without(left.Update) },
+            EntryPinned pinned => this with { Pins = Without(pinned.Update).Add(new(pinned.Update, pinned.Until)) },
+            EntryUnpinned unpinned => this with { Pins = Without(unpinned.Update) },
             _ => this,
         };
 

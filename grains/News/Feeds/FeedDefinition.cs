@@ -31,13 +31,14 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
     public string Act(string id, FeedEvent change) =>
         change switch
         {
-            EntryJoined it => $"added the update {it.Update} to the feed {id}",
-            EntryChanged it => $"changed the update {it.Update} in the feed {id} to revision {it.Revision}",
-            EntryLeft it => $"removed the update {it.Update} from the feed {id}",
-            EntryPinned it =>
-                $"pinned the update {it.Update} in the feed {id} until {it.Until.ToUniversalTime():yyyy-MM-dd'T'HH:mm:ss'Z'}",
-            EntryUnpinned it => $"ended the pin of the update {it.Update} in the feed {id}",
-            EntryPictureChanged it => $"changed the picture of the update {it.Update} in the feed {id}",
+            EntryJoined joined => $"added the update {joined.Update} to the feed {id}",
+            EntryChanged changed =>
+                $"changed the update {changed.Update} in the feed {id} to revision {changed.Revision}",
+            EntryLeft left => $"removed the update {left.Update} from the feed {id}",
+            EntryPinned pinned =>
+                $"pinned the update {pinned.Update} in the feed {id} until {pinned.Until.ToUniversalTime():yyyy-MM-dd'T'HH:mm:ss'Z'}",
+            EntryUnpinned unpinned => $"ended the pin of the update {unpinned.Update} in the feed {id}",
+            EntryPictureChanged changed => $"changed the picture of the update {changed.Update} in the feed {id}",
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
@@ -55,10 +56,12 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
     private static Statement Row(AppliedEvent<Feed, FeedEvent> happened) =>
         happened.Change switch
         {
-            EntryJoined it => Statement.Of(
+            EntryJoined joined => Statement.Of(
                 $"""
                 INSERT INTO feed_row (id, version, count, last_entry, members_of)
-                VALUES ({happened.Id}, {happened.Version}, {1L}, {it.At}, {new FeedId(happened.Id).MembersOf?.Value})
+                VALUES ({happened.Id}, {happened.Version}, {1L}, {joined.At}, {new FeedId(
+                    happened.Id
+                ).MembersOf?.Value})
                 ON CONFLICT (id) DO UPDATE SET version = excluded.version, count = feed_row.count + excluded.count, last_entry = excluded.last_entry
                 """
             ) with
@@ -83,47 +86,47 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
     private static Statement Entry(AppliedEvent<Feed, FeedEvent> happened) =>
         happened.Change switch
         {
-            EntryJoined it => Statement.Of(
+            EntryJoined joined => Statement.Of(
                 $"""
                 INSERT INTO feed_entry (feed, update_id, place, stands, seq, revision, source, gone)
-                VALUES ({happened.Id}, {it.Update.Value}, {happened.Version}, {it.Stands
-                    ?? Standing.Of(happened.Version)}, {happened.Version}, {it.Revision}, {it.Source}, {false})
+                VALUES ({happened.Id}, {joined.Update.Value}, {happened.Version}, {joined.Stands
+                    ?? Standing.Of(happened.Version)}, {happened.Version}, {joined.Revision}, {joined.Source}, {false})
                 ON CONFLICT (feed, update_id) DO UPDATE SET place = excluded.place, stands = excluded.stands, seq = excluded.seq, revision = excluded.revision,
                   source = excluded.source, gone = excluded.gone, returned = TRUE
                 WHERE feed_entry.gone AND feed_entry.source < excluded.source
                 """,
                 OlderNews
             ),
-            EntryChanged it => Statement.Of(
+            EntryChanged changed => Statement.Of(
                 $"""
-                UPDATE feed_entry SET seq = {happened.Version}, revision = {it.Revision}, source = {it.Source}
-                WHERE feed = {happened.Id} AND update_id = {it.Update.Value} AND NOT gone AND source < {it.Source}
+                UPDATE feed_entry SET seq = {happened.Version}, revision = {changed.Revision}, source = {changed.Source}
+                WHERE feed = {happened.Id} AND update_id = {changed.Update.Value} AND NOT gone AND source < {changed.Source}
                 """,
                 OlderNews
             ),
-            EntryLeft it => Statement.Of(
+            EntryLeft left => Statement.Of(
                 $"""
-                UPDATE feed_entry SET seq = {happened.Version}, source = {it.Source}, gone = {true}, pinned_until = NULL
-                WHERE feed = {happened.Id} AND update_id = {it.Update.Value} AND NOT gone AND source <= {it.Source}
+                UPDATE feed_entry SET seq = {happened.Version}, source = {left.Source}, gone = {true}, pinned_until = NULL
+                WHERE feed = {happened.Id} AND update_id = {left.Update.Value} AND NOT gone AND source <= {left.Source}
                 """,
                 OlderNews
             ),
-            EntryPinned it => Statement.Of(
+            EntryPinned pinned => Statement.Of(
                 $"""
-                UPDATE feed_entry SET seq = {happened.Version}, pinned_until = {it.Until} WHERE feed = {happened.Id} AND update_id = {it.Update.Value} AND NOT gone
-                  AND (pinned_until IS NULL OR pinned_until <> {it.Until}) AND (SELECT count(*) FROM feed_entry p WHERE p.feed = {happened.Id} AND p.pinned_until IS NOT NULL AND p.update_id <> {it.Update.Value}) < {(long)
+                UPDATE feed_entry SET seq = {happened.Version}, pinned_until = {pinned.Until} WHERE feed = {happened.Id} AND update_id = {pinned.Update.Value} AND NOT gone
+                  AND (pinned_until IS NULL OR pinned_until <> {pinned.Until}) AND (SELECT count(*) FROM feed_entry p WHERE p.feed = {happened.Id} AND p.pinned_until IS NOT NULL AND p.update_id <> {pinned.Update.Value}) < {(long)
                     IFeedGrain.MostPins}
                 """,
                 NoSuchEntry
             ),
-            EntryUnpinned it => Statement.Of(
+            EntryUnpinned unpinned => Statement.Of(
                 $"""
-                UPDATE feed_entry SET seq = {happened.Version}, pinned_until = NULL WHERE feed = {happened.Id} AND update_id = {it.Update.Value} AND pinned_until IS NOT NULL
+                UPDATE feed_entry SET seq = {happened.Version}, pinned_until = NULL WHERE feed = {happened.Id} AND update_id = {unpinned.Update.Value} AND pinned_until IS NOT NULL
                 """,
                 NoSuchEntry
             ),
-            EntryPictureChanged it => Statement.Of(
-                $"UPDATE feed_entry SET seq = {happened.Version} WHERE feed = {happened.Id} AND update_id = {it.Update.Value} AND NOT gone",
+            EntryPictureChanged changed => Statement.Of(
+                $"UPDATE feed_entry SET seq = {happened.Version} WHERE feed = {happened.Id} AND update_id = {changed.Update.Value} AND NOT gone",
                 NoSuchEntry
             ),
             _ => throw new InvalidOperationException($"no row for {happened.Change.GetType().Name}"),

@@ -79,12 +79,12 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
 
             switch (await store.Append(Request(feed, command, decision.Events, now), cancellation))
             {
-                case AppendResult.Appended it:
-                    return new((await entries.Version(feed, cancellation)).Version, null, it.Position, false);
-                case AppendResult.Repeated it:
-                    return Repeated(feed, command, it.First);
-                case AppendResult.Broken { Rule: not FeedDefinition.NoSuchEntry } it:
-                    return CommonRefusals.ByRule(it.Rule);
+                case AppendResult.Appended appended:
+                    return new((await entries.Version(feed, cancellation)).Version, null, appended.Position, false);
+                case AppendResult.Repeated repeated:
+                    return Repeated(feed, command, repeated.First);
+                case AppendResult.Broken { Rule: not FeedDefinition.NoSuchEntry } broken:
+                    return CommonRefusals.ByRule(broken.Rule);
             }
         }
 

@@ -60,9 +60,9 @@ internal sealed class FeedQueries(
         CancellationToken cancellation
     ) =>
         [
-            .. (await entries.ChangedSince(feed, after, limit, cancellation)).Select(it => new FeedChange(
-                it.IsAway ? it.Entry with { Texts = [] } : it.Entry,
-                it.IsAway
+            .. (await entries.ChangedSince(feed, after, limit, cancellation)).Select(row => new FeedChange(
+                row.IsAway ? row.Entry with { Texts = [] } : row.Entry,
+                row.IsAway
             )),
         ];
 

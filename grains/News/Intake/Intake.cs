@@ -72,8 +72,12 @@ internal sealed record CentreIntake
     public CentreIntake With(IntakeEvent change) =>
         change switch
         {
-            MergeProposed it => this with { Proposed = Proposed.Add(it.Pair) },
-            MergeDismissed it => this with { Proposed = Proposed.Remove(it.Pair), Dismissed = Dismissed.Add(it.Pair) },
+            MergeProposed proposed => this with { Proposed = Proposed.Add(proposed.Pair) },
+            MergeDismissed dismissed => this with
+            {
+                Proposed = Proposed.Remove(dismissed.Pair),
+                Dismissed = Dismissed.Add(dismissed.Pair),
+            },
             _ => this,
         };
 }

@@ -25,53 +25,63 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
     public string Act(string id, IntakeEvent change) =>
         change switch
         {
-            ItemTaken it => $"imported an item of the source {it.Source} for {id}, as the update {it.Update}",
-            ItemRecognised it => $"recognised an item of the source {it.Source} for {id} as the update {it.Update}",
-            AddressRecorded it => $"recorded for {id} the original address of the update {it.Update}",
-            AliasRecorded it => $"recognised a post of a website for {id} as the update {it.Update}",
-            MergeProposed it =>
-                $"reported to {id} that the update {it.Pair.Imported} may duplicate the update {it.Pair.Into}",
-            MergeDismissed it =>
-                $"decided for {id} that the update {it.Pair.Imported} does not duplicate the update {it.Pair.Into}",
+            ItemTaken taken => $"imported an item of the source {taken.Source} for {id}, as the update {taken.Update}",
+            ItemRecognised recognised =>
+                $"recognised an item of the source {recognised.Source} for {id} as the update {recognised.Update}",
+            AddressRecorded recorded => $"recorded for {id} the original address of the update {recorded.Update}",
+            AliasRecorded recorded => $"recognised a post of a website for {id} as the update {recorded.Update}",
+            MergeProposed proposed =>
+                $"reported to {id} that the update {proposed.Pair.Imported} may duplicate the update {proposed.Pair.Into}",
+            MergeDismissed dismissed =>
+                $"decided for {id} that the update {dismissed.Pair.Imported} does not duplicate the update {dismissed.Pair.Into}",
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<CentreIntake, IntakeEvent> happened) =>
         [new(happened.Id)];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<CentreIntake, IntakeEvent> it) =>
-        it.Change switch
+    public ImmutableArray<Statement> Rows(AppliedEvent<CentreIntake, IntakeEvent> applied) =>
+        applied.Change switch
         {
             ItemTaken taken =>
             [
-                .. Keys(it.Id, taken.Update, taken.Keys),
+                .. Keys(applied.Id, taken.Update, taken.Keys),
                 .. taken.IsHeld
-                    ? [SourceNotices.Of("source.item_held", new(it.Id), taken.Source.Value, taken.Update.Value, it.At)]
+                    ?
+                    [
+                        SourceNotices.Of(
+                            "source.item_held",
+                            new(applied.Id),
+                            taken.Source.Value,
+                            taken.Update.Value,
+                            applied.At
+                        ),
+                    ]
                     : ImmutableArray<Statement>.Empty,
             ],
-            ItemRecognised recognised => Keys(it.Id, recognised.Update, recognised.Keys),
-            AddressRecorded recorded => Keys(it.Id, recorded.Update, recorded.Keys),
-            AliasRecorded recorded => Keys(it.Id, recorded.Update, [KeyNames.Alias + recorded.Alias]),
+            ItemRecognised recognised => Keys(applied.Id, recognised.Update, recognised.Keys),
+            AddressRecorded recorded => Keys(applied.Id, recorded.Update, recorded.Keys),
+            AliasRecorded recorded => Keys(applied.Id, recorded.Update, [KeyNames.Alias + recorded.Alias]),
             MergeProposed { Pair: var pair } proposed =>
             [
                 Statement.Of(
                     $"""
                     INSERT INTO merge_proposal (centre, seq, update_id, into_id, at)
-                    VALUES ({it.Id}, {EventPosition.OfThisEvent}, {pair.Imported.Value}, {pair.Into.Value}, {it.At})
+                    VALUES ({applied.Id}, {EventPosition.OfThisEvent}, {pair.Imported.Value}, {pair.Into.Value}, {applied.At})
                     """
                 ),
                 SourceNotices.Of(
                     "source.merge_proposed",
-                    new(it.Id),
+                    new(applied.Id),
                     proposed.Source.Value,
                     pair.Imported.Value,
-                    it.At
+                    applied.At
                 ),
             ],
             MergeDismissed { Pair: var pair } =>
             [
                 Statement.Of(
-                    $"DELETE FROM merge_proposal WHERE centre = {it.Id} AND update_id = {pair.Imported.Value} AND into_id = {pair.Into.Value}"
+                    $"DELETE FROM merge_proposal WHERE centre = {applied.Id} AND update_id = {pair.Imported.Value} AND into_id = {pair.Into.Value}"
                 ),
             ],
             _ => [],

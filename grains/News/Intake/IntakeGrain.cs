@@ -66,14 +66,14 @@ internal sealed partial class IntakeGrain(
             var imported = (await known.Around(Centre, now, cancellation))
                 .Where(it => it is { IsOwn: false, State: UpdateState.Draft or UpdateState.Published })
                 .ToList();
-            foreach (var it in imported)
+            foreach (var item in imported)
             {
                 await (
-                    await Twin(it, own, cancellation) is { } twin
+                    await Twin(item, own, cancellation) is { } twin
                         ? GrainFactory
-                            .Update(it.Update)
-                            .Merge(Command($"merge:{it.Update}", SystemEditor), twin.Update, cancellation)
-                        : Propose(it.Update, it.Source!.Value, it.Whole, own, cancellation)
+                            .Update(item.Update)
+                            .Merge(Command($"merge:{item.Update}", SystemEditor), twin.Update, cancellation)
+                        : Propose(item.Update, item.Source!.Value, item.Whole, own, cancellation)
                 );
             }
         }
@@ -175,9 +175,9 @@ internal sealed partial class IntakeGrain(
     )
     {
         foreach (
-            var it in own.Where(it =>
-                DuplicateRules.AreNear(it.Saying, imported.Dated, it.Dated, isOfOneSource: false)
-                && DuplicateRules.SayTheSame(it.Saying, imported.Saying)
+            var item in own.Where(knownItem =>
+                DuplicateRules.AreNear(knownItem.Saying, imported.Dated, knownItem.Dated, isOfOneSource: false)
+                && DuplicateRules.SayTheSame(knownItem.Saying, imported.Saying)
             )
         )
         {
@@ -186,11 +186,11 @@ internal sealed partial class IntakeGrain(
                     imported.Source!.Value,
                     await known.Keys(Centre, imported.Update, cancellation),
                     null,
-                    await known.Keys(Centre, it.Update, cancellation)
+                    await known.Keys(Centre, item.Update, cancellation)
                 )
             )
             {
-                return it;
+                return item;
             }
         }
 

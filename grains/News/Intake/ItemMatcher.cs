@@ -145,9 +145,9 @@ internal sealed class ItemMatcher(KnownItems known)
                 || Is(key, KeyNames.Said)
                 || (
                     source == item.Source
-                    && ever.Any(it =>
-                        DuplicateRules.AreNear(saying, item.Published, it.Dated, isOfOneSource: true)
-                        && (it.Saying.Text.Length == 0 || DuplicateRules.SayTheSame(saying, it.Saying))
+                    && ever.Any(knownItem =>
+                        DuplicateRules.AreNear(saying, item.Published, knownItem.Dated, isOfOneSource: true)
+                        && (knownItem.Saying.Text.Length == 0 || DuplicateRules.SayTheSame(saying, knownItem.Saying))
                     )
                 );
             if (
@@ -177,7 +177,7 @@ internal sealed class ItemMatcher(KnownItems known)
     {
         var saying = KnownItems.Saying(item.Text.Title, item.Text.Body);
         foreach (
-            var it in (await known.Around(centre, at, cancellation))
+            var knownItem in (await known.Around(centre, at, cancellation))
                 .Where(it =>
                     it is not { IsOwn: true, State: UpdateState.Draft }
                     && DuplicateRules.AreNear(saying, item.Published, it.Dated, it.Source == item.Source)
@@ -190,12 +190,12 @@ internal sealed class ItemMatcher(KnownItems known)
                 !DuplicateRules.AreTwo(
                     item.Source,
                     item.Keys,
-                    it.Source,
-                    await known.Keys(centre, it.Update, cancellation)
+                    knownItem.Source,
+                    await known.Keys(centre, knownItem.Update, cancellation)
                 )
             )
             {
-                return it.Update;
+                return knownItem.Update;
             }
         }
 

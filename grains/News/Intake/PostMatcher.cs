@@ -198,9 +198,9 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         return candidates.Find(it => it.Writer == PostWriter.Staff && it.View.Content.Audience == Audience.Public);
 
         bool IsAlike(KnownItem item) =>
-            sayings.Exists(it =>
-                DuplicateRules.AreNear(it, at, item.Dated, isOfOneSource: false)
-                && DuplicateRules.SayTheSame(it, item.Saying)
+            sayings.Exists(text =>
+                DuplicateRules.AreNear(text, at, item.Dated, isOfOneSource: false)
+                && DuplicateRules.SayTheSame(text, item.Saying)
             );
     }
 }

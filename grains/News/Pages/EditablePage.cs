@@ -94,12 +94,12 @@ internal sealed record EditablePage
     public EditablePage With(PageEvent change) =>
         change switch
         {
-            PageWritten it => this with
+            PageWritten written => this with
             {
-                Texts = it.Texts,
-                Changed = it.At,
-                Centre = it.Centre ?? Centre,
-                Files = it.Files ?? [],
+                Texts = written.Texts,
+                Changed = written.At,
+                Centre = written.Centre ?? Centre,
+                Files = written.Files ?? [],
             },
             PageRemoved => this with { Texts = [], Centre = null, Files = [] },
             _ => this,

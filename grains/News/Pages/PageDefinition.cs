@@ -34,33 +34,33 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<EditablePage, PageEvent> it) =>
-        (it.After.Centre ?? it.Before.Centre) is { } centre ? [centre] : [];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<EditablePage, PageEvent> applied) =>
+        (applied.After.Centre ?? applied.Before.Centre) is { } centre ? [centre] : [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<EditablePage, PageEvent> it) =>
+    public ImmutableArray<Statement> Rows(AppliedEvent<EditablePage, PageEvent> applied) =>
         [
-            Statement.Of($"DELETE FROM page_text WHERE page_id = {it.Id}"),
-            .. it.After.Texts.Select(
+            Statement.Of($"DELETE FROM page_text WHERE page_id = {applied.Id}"),
+            .. applied.After.Texts.Select(
                 (text, i) =>
                     Statement.Of(
                         $"""
                         INSERT INTO page_text (page_id, place, language, hash, version, changed, centre, files)
-                        VALUES ({it.Id}, {i}, {text.Language}, {text.Hash}, {it.Version}, {it.After.Changed}, {it.After.Centre?.Value}, {(
-                            it.After.Files.IsEmpty ? null : JournalJson.Write(it.After.Files)
+                        VALUES ({applied.Id}, {i}, {text.Language}, {text.Hash}, {applied.Version}, {applied.After.Changed}, {applied.After.Centre?.Value}, {(
+                            applied.After.Files.IsEmpty ? null : JournalJson.Write(applied.After.Files)
                         )})
                         """
                     )
             ),
             PublicChanges.Of(
-                it.Change is PageRemoved ? "page.removed" : "page.written",
+                applied.Change is PageRemoved ? "page.removed" : "page.written",
                 "page",
-                it.Id,
-                it.Version,
-                it.At,
-                it.Change is PageRemoved
+                applied.Id,
+                applied.Version,
+                applied.At,
+                applied.Change is PageRemoved
             ),
-            .. FileRows(it),
-            .. SearchDocument.Rows($"page/g:{it.Id}", it.Id, Sheet(it.Before), Sheet(it.After)),
+            .. FileRows(applied),
+            .. SearchDocument.Rows($"page/g:{applied.Id}", applied.Id, Sheet(applied.Before), Sheet(applied.After)),
         ];
 
     public static ImmutableArray<Statement> FileRows(AppliedEvent<EditablePage, PageEvent> applied)

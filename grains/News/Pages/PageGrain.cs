@@ -78,8 +78,8 @@ internal sealed class PageGrain(
     }
 
     public async Task<Outcome<PageView>> Get(CancellationToken cancellation) =>
-        await Current(cancellation) is { } it
-            ? await View(store, readModel, Journal.Stream, Id, it, cancellation)
+        await Current(cancellation) is { } current
+            ? await View(store, readModel, Journal.Stream, Id, current, cancellation)
             : PageRefusals.NotFound;
 
     public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)
@@ -132,15 +132,15 @@ internal sealed class PageGrain(
             ),
             cancellation
         );
-        return await outcome.Then(async it => new PageView(
+        return await outcome.Then(async current => new PageView(
             Id,
-            it.Version,
+            current.Version,
             change.Texts,
-            it.State.Changed,
-            it.State.Centre
+            current.State.Changed,
+            current.State.Centre
         )
         {
-            Files = await FileTables.Find(readModel, it.State.Files, cancellation),
+            Files = await FileTables.Find(readModel, current.State.Files, cancellation),
         });
     }
 

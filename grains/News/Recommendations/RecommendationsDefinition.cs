@@ -29,59 +29,66 @@ internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRec
         change switch
         {
             RecommendationsChanged => $"changed the recommendations of the report {id}",
-            RecommendationAnswered it => $"answered recommendation {it.Number} of the report {id} for {it.Entry.By}",
-            RecommendationSeen it =>
-                $"recorded for {it.Entry.By} what became of recommendation {it.Number} of the report {id}",
+            RecommendationAnswered answered =>
+                $"answered recommendation {answered.Number} of the report {id} for {answered.Entry.By}",
+            RecommendationSeen seen =>
+                $"recorded for {seen.Entry.By} what became of recommendation {seen.Number} of the report {id}",
             RecommendationsRedacted => $"erased texts of the recommendations of the report {id}",
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<ReportRecommendations, RecommendationEvent> it) =>
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<ReportRecommendations, RecommendationEvent> applied) =>
         [
-            it.After.Owner,
-            .. it.Change is RecommendationsChanged
+            applied.After.Owner,
+            .. applied.Change is RecommendationsChanged
                 ? []
-                : it.After.Items.Select(item => item.Service).OfType<OrganisationId>().Distinct(),
+                : applied.After.Items.Select(item => item.Service).OfType<OrganisationId>().Distinct(),
         ];
 
     /// <summary>A row for each recommendation that waits for something: an answer, or the day on which both look again.</summary>
-    public ImmutableArray<Statement> Rows(AppliedEvent<ReportRecommendations, RecommendationEvent> it) =>
-        it.Change is RecommendationsRedacted
+    public ImmutableArray<Statement> Rows(AppliedEvent<ReportRecommendations, RecommendationEvent> applied) =>
+        applied.Change is RecommendationsRedacted
             ? []
             :
             [
-                Statement.Of($"DELETE FROM recommendation WHERE report = {it.Id}"),
-                .. it
+                Statement.Of($"DELETE FROM recommendation WHERE report = {applied.Id}"),
+                .. applied
                     .After.Items.Where(item => !item.IsAnswered || item.Again is not null)
                     .Select(item =>
                         Statement.Of(
                             $"""
                             INSERT INTO recommendation (report, number, owner, service, again)
-                            VALUES ({it.Id}, {(long)
-                                item.Number}, {it.After.Owner.Value}, {item.Service?.Value}, {item.Again?.ToString(
+                            VALUES ({applied.Id}, {(long)
+                                item.Number}, {applied.After.Owner.Value}, {item.Service?.Value}, {item.Again?.ToString(
                                 "O",
                                 CultureInfo.InvariantCulture
                             )})
                             """
                         )
                     ),
-                .. Change(it),
+                .. Change(applied),
             ];
 
-    private static IEnumerable<Statement> Change(AppliedEvent<ReportRecommendations, RecommendationEvent> it) =>
-        it.Change switch
+    private static IEnumerable<Statement> Change(AppliedEvent<ReportRecommendations, RecommendationEvent> applied) =>
+        applied.Change switch
         {
             RecommendationsChanged { IsPublic: true } =>
             [
-                PublicChanges.Of("recommendations.changed", "recommendations", it.Id, it.Version, it.At),
+                PublicChanges.Of("recommendations.changed", "recommendations", applied.Id, applied.Version, applied.At),
             ],
             RecommendationAnswered { IsPublic: true } =>
             [
-                PublicChanges.Of("recommendations.answered", "recommendations", it.Id, it.Version, it.At),
+                PublicChanges.Of(
+                    "recommendations.answered",
+                    "recommendations",
+                    applied.Id,
+                    applied.Version,
+                    applied.At
+                ),
             ],
             RecommendationSeen { IsPublic: true } =>
             [
-                PublicChanges.Of("recommendations.seen", "recommendations", it.Id, it.Version, it.At),
+                PublicChanges.Of("recommendations.seen", "recommendations", applied.Id, applied.Version, applied.At),
             ],
             _ => [],
         };

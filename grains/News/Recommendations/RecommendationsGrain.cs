@@ -25,8 +25,8 @@ internal sealed class RecommendationsGrain(
         var report = await GrainFactory.Update(Id).Get(by, cancellation);
         return !report.Succeeded ? report.Refusal
             : report.Value.State == UpdateState.Withdrawn ? UpdateRefusals.Withdrawn
-            : await Current(cancellation) is { State.Items.IsEmpty: false } it
-                ? await View(store, Journal.Stream, Id, it.Version, it.State, cancellation)
+            : await Current(cancellation) is { State.Items.IsEmpty: false } current
+                ? await View(store, Journal.Stream, Id, current.Version, current.State, cancellation)
             : RecommendationRefusals.NotFound;
     }
 
@@ -46,8 +46,9 @@ internal sealed class RecommendationsGrain(
             : await RecordTexts(
                 command,
                 it => it.TextsOf(items),
-                (it, texts) =>
-                    it.Write(command.By, report.Value, items, texts, clock.Now())
+                (recommendations, texts) =>
+                    recommendations
+                        .Write(command.By, report.Value, items, texts, clock.Now())
                         .Unless(WrittenRecommendationFields.All.CheckEach(items, [])),
                 cancellation
             );
@@ -82,8 +83,9 @@ internal sealed class RecommendationsGrain(
             : await RecordTexts(
                 command,
                 it => Text(it, number, RecommendationStep.Answered, answer.Text),
-                (it, texts) =>
-                    it.Answer(
+                (recommendations, texts) =>
+                    recommendations
+                        .Answer(
                             command.By,
                             report.Value,
                             number,
@@ -113,8 +115,9 @@ internal sealed class RecommendationsGrain(
             : await RecordTexts(
                 command,
                 it => Text(it, number, RecommendationStep.Seen, text),
-                (it, texts) =>
-                    it.See(
+                (recommendations, texts) =>
+                    recommendations
+                        .See(
                             command.By,
                             report.Value,
                             number,
@@ -158,12 +161,15 @@ internal sealed class RecommendationsGrain(
             version,
             of.Owner,
             [
-                .. of.Items.Select(it => new RecommendationView(
-                    it.Number,
-                    it.Service,
-                    it.Service is null && Body(it.Written)?.Split('\n')[0] is { Length: > 0 } name ? name : null,
+                .. of.Items.Select(recommendation => new RecommendationView(
+                    recommendation.Number,
+                    recommendation.Service,
+                    recommendation.Service is null
+                    && Body(recommendation.Written)?.Split('\n')[0] is { Length: > 0 } name
+                        ? name
+                        : null,
                     [
-                        .. it.Entries.Select(entry => new RecommendationEntry(
+                        .. recommendation.Entries.Select(entry => new RecommendationEntry(
                             entry.Step,
                             entry.At,
                             entry.By,
@@ -193,11 +199,11 @@ internal sealed class RecommendationsGrain(
     )
     {
         var stored = (await Get(command.By, cancellation)).Value?.Items ?? [];
-        var items = stored.Select(it => new WrittenRecommendation(
-            it.Number,
-            it.Written.Text ?? "",
-            it.Service,
-            it.Name
+        var items = stored.Select(recommendation => new WrittenRecommendation(
+            recommendation.Number,
+            recommendation.Written.Text ?? "",
+            recommendation.Service,
+            recommendation.Name
         ));
         return await Write(
             command with

@@ -108,10 +108,11 @@ internal sealed record ReportRecommendations
         var last = Last;
         return
         [
-            .. items.Select(it =>
+            .. items.Select(recommendation =>
             {
-                var text = $"{(it.Service is null ? it.Name?.Trim() : "")}\n{it.Text.Trim()}";
-                var number = it.Number ?? ++last;
+                var text =
+                    $"{(recommendation.Service is null ? recommendation.Name?.Trim() : "")}\n{recommendation.Text.Trim()}";
+                var number = recommendation.Number ?? ++last;
                 var entries = Find(number)?.Entries ?? [];
                 var current = entries
                     .Select((entry, place) => (entry, place))
@@ -224,12 +225,13 @@ internal sealed record ReportRecommendations
         DateOnly today
     )
     {
-        if (Find(number) is not { } it)
+        if (Find(number) is not { } recommendation)
         {
             return RecommendationRefusals.NoSuchNumber;
         }
 
-        var answering = it.Service is { } service && !report.Unattended.Contains(service) ? service : report.Owner;
+        var answering =
+            recommendation.Service is { } service && !report.Unattended.Contains(service) ? service : report.Owner;
         StoredEntry entry = new(RecommendationStep.Answered, now, answering, hash, answer.Answer, answer.Again);
         return !by.MayEditFor(answering) ? RecommendationRefusals.NotTheService
             : (
@@ -238,7 +240,7 @@ internal sealed record ReportRecommendations
             )
                 is { } refusal
                 ? refusal
-            : Follow(it, entry, new RecommendationAnswered(number, entry, report.IsPublic), erasesEarlier);
+            : Follow(recommendation, entry, new RecommendationAnswered(number, entry, report.IsPublic), erasesEarlier);
     }
 
     /// <summary>Records what was seen when both looked again. The parameters are those of <see cref="Answer"/>.</summary>
@@ -254,18 +256,21 @@ internal sealed record ReportRecommendations
         DateOnly today
     )
     {
-        if (Find(number) is not { } it)
+        if (Find(number) is not { } recommendation)
         {
             return RecommendationRefusals.NoSuchNumber;
         }
 
-        var looking = by.MayEditFor(report.Owner) || it.Service is not { } service ? report.Owner : service;
+        var looking = by.MayEditFor(report.Owner) || recommendation.Service is not { } service ? report.Owner : service;
         StoredEntry entry = new(RecommendationStep.Seen, now, looking, hash, Again: again);
         return !by.MayEditFor(looking) ? RecommendationRefusals.NotTheService
-            : (CannotAnswer(report, text, again, today) ?? (it.IsAnswered ? null : RecommendationRefusals.NotAnswered))
+            : (
+                CannotAnswer(report, text, again, today)
+                ?? (recommendation.IsAnswered ? null : RecommendationRefusals.NotAnswered)
+            )
                 is { } refusal
                 ? refusal
-            : Follow(it, entry, new RecommendationSeen(number, entry, report.IsPublic), erasesEarlier);
+            : Follow(recommendation, entry, new RecommendationSeen(number, entry, report.IsPublic), erasesEarlier);
     }
 
     /// <summary>Erases all of them with the report.</summary>
@@ -279,15 +284,15 @@ internal sealed record ReportRecommendations
     public ReportRecommendations With(RecommendationEvent change) =>
         change switch
         {
-            RecommendationsChanged it => this with
+            RecommendationsChanged changed => this with
             {
-                Owner = it.Owner,
-                Last = Math.Max(Last, it.Items.Select(item => item.Number).DefaultIfEmpty().Max()),
-                Items = [.. it.Items.Select(item => After(item, it))],
+                Owner = changed.Owner,
+                Last = Math.Max(Last, changed.Items.Select(item => item.Number).DefaultIfEmpty().Max()),
+                Items = [.. changed.Items.Select(item => After(item, changed))],
             },
-            RecommendationAnswered it => With(it.Number, it.Entry),
-            RecommendationSeen it => With(it.Number, it.Entry),
-            RecommendationsRedacted it => this with
+            RecommendationAnswered answered => With(answered.Number, answered.Entry),
+            RecommendationSeen seen => With(seen.Number, seen.Entry),
+            RecommendationsRedacted redacted => this with
             {
                 Items =
                 [
@@ -297,7 +302,7 @@ internal sealed record ReportRecommendations
                             Entries =
                             [
                                 .. item.Entries.Select(entry =>
-                                    it.Hashes.Contains(entry.Hash!) ? entry with { Hash = null } : entry
+                                    redacted.Hashes.Contains(entry.Hash!) ? entry with { Hash = null } : entry
                                 ),
                             ],
                         }
@@ -330,18 +335,18 @@ internal sealed record ReportRecommendations
 
     /// <summary>Records a step, unless it repeats the last one.</summary>
     private Decision<RecommendationEvent> Follow(
-        Recommendation it,
+        Recommendation recommendation,
         StoredEntry entry,
         RecommendationEvent change,
         bool erasesEarlier
     )
     {
-        var isSame = it.Entries[^1] with { At = entry.At } == entry;
+        var isSame = recommendation.Entries[^1] with { At = entry.At } == entry;
         return Erasing(
             isSame ? [] : [change],
             isSame ? this : With(change),
             entry.Step,
-            erasesEarlier ? [it.Number] : []
+            erasesEarlier ? [recommendation.Number] : []
         );
     }
 

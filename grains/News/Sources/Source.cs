@@ -131,19 +131,19 @@ internal sealed record Source
     public Source With(SourceEvent change) =>
         change switch
         {
-            SourceRegistered it => this with
+            SourceRegistered registered => this with
             {
                 State = SourceState.Unread,
-                Centre = it.Centre,
-                Settings = it.Settings,
-                Registered = it.At,
+                Centre = registered.Centre,
+                Settings = registered.Settings,
+                Registered = registered.At,
             },
-            SourceChanged it => this with { Settings = it.Settings },
-            SourceMoved it => this with { Settings = Settings! with { Address = it.Address } },
-            SourceStopped it => this with { State = SourceState.Stopped, Reason = it.Code },
+            SourceChanged changed => this with { Settings = changed.Settings },
+            SourceMoved moved => this with { Settings = Settings! with { Address = moved.Address } },
+            SourceStopped stopped => this with { State = SourceState.Stopped, Reason = stopped.Code },
             SourceResumed => this with { State = SourceState.Unread, Reason = null },
             SourceHealthy => this with { State = SourceState.Healthy, Reason = null },
-            SourceFailing it => this with { State = SourceState.Failing, Reason = it.Code },
+            SourceFailing failing => this with { State = SourceState.Failing, Reason = failing.Code },
             SourceSilent => this with { State = SourceState.Silent, Reason = null },
             SourceRemoved => this with { State = SourceState.Unknown, Reason = null },
             _ => this,
@@ -165,11 +165,11 @@ internal sealed record Source
 
     private Refusal? ForEditors(Caller by) => Hidden(by) ?? (by.MayEditFor(Centre) ? null : CommonRefusals.NotAnEditor);
 
-    private static SourceSettings Clean(SourceSettings it) =>
-        it with
+    private static SourceSettings Clean(SourceSettings settings) =>
+        settings with
         {
-            Address = new Uri(it.Address).GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped),
-            Label = it.Label.Trim(),
+            Address = new Uri(settings.Address).GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped),
+            Label = settings.Label.Trim(),
         };
 
     private static Refusal? Check(SourceSettings settings)

@@ -25,13 +25,13 @@ internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEven
     public string Act(string id, SourceEvent change) =>
         change switch
         {
-            SourceRegistered it => $"registered the source {id} for {it.Centre}",
+            SourceRegistered registered => $"registered the source {id} for {registered.Centre}",
             SourceChanged => $"changed the settings of the source {id}",
             SourceMoved => $"changed the URL of the source {id}, which has moved",
             SourceStopped { Code: null } => $"stopped the source {id}",
-            SourceStopped it => $"stopped the source {id} ({it.Code})",
+            SourceStopped stopped => $"stopped the source {id} ({stopped.Code})",
             SourceResumed => $"resumed the source {id}",
-            SourceFailing it => $"could not read the source {id} ({it.Code})",
+            SourceFailing failing => $"could not read the source {id} ({failing.Code})",
             SourceSilent => $"noted that the source {id} has been silent for longer than usual",
             SourceHealthy => $"found the source {id} working again",
             SourceRemoved => $"removed the source {id}",
@@ -40,27 +40,27 @@ internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEven
 
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<Source, SourceEvent> happened) => [happened.After.Centre];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Source, SourceEvent> it) =>
-        [.. Row(it), .. Address(it), .. Notice(it)];
+    public ImmutableArray<Statement> Rows(AppliedEvent<Source, SourceEvent> applied) =>
+        [.. Row(applied), .. Address(applied), .. Notice(applied)];
 
-    private static IEnumerable<Statement> Row(AppliedEvent<Source, SourceEvent> it) =>
-        it.Change is SourceRemoved
-            ? [Statement.Of($"DELETE FROM source_row WHERE id = {it.Id}")]
+    private static IEnumerable<Statement> Row(AppliedEvent<Source, SourceEvent> applied) =>
+        applied.Change is SourceRemoved
+            ? [Statement.Of($"DELETE FROM source_row WHERE id = {applied.Id}")]
             :
             [
                 Statement.Of(
                     $"""
-                    INSERT INTO source_row (id, version, centre, data) VALUES ({it.Id}, {it.Version}, {it.After.Centre.Value}, {JournalJson.Write(
-                        it.After
+                    INSERT INTO source_row (id, version, centre, data) VALUES ({applied.Id}, {applied.Version}, {applied.After.Centre.Value}, {JournalJson.Write(
+                        applied.After
                     )})
                     ON CONFLICT (id) DO UPDATE SET version = excluded.version, data = excluded.data
                     """
                 ),
             ];
 
-    private static IEnumerable<Statement> Address(AppliedEvent<Source, SourceEvent> it)
+    private static IEnumerable<Statement> Address(AppliedEvent<Source, SourceEvent> applied)
     {
-        var (was, now) = (AddressOf(it.Before), AddressOf(it.After));
+        var (was, now) = (AddressOf(applied.Before), AddressOf(applied.After));
         return was == now
             ? []
             :
@@ -70,7 +70,7 @@ internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEven
                     : new[]
                     {
                         Statement.Of(
-                            $"DELETE FROM source_address WHERE centre = {it.After.Centre.Value} AND address = {was}"
+                            $"DELETE FROM source_address WHERE centre = {applied.After.Centre.Value} AND address = {was}"
                         ),
                     },
                 .. now is null
@@ -78,27 +78,28 @@ internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEven
                     : new[]
                     {
                         Statement.Of(
-                            $"INSERT INTO source_address (centre, address, source) VALUES ({it.After.Centre.Value}, {now}, {it.Id}) ON CONFLICT DO NOTHING",
+                            $"INSERT INTO source_address (centre, address, source) VALUES ({applied.After.Centre.Value}, {now}, {applied.Id}) ON CONFLICT DO NOTHING",
                             AddressRule
                         ),
                     },
             ];
     }
 
-    private static string? AddressOf(Source it) => it.State == SourceState.Unknown ? null : it.Settings!.Address;
+    private static string? AddressOf(Source source) =>
+        source.State == SourceState.Unknown ? null : source.Settings!.Address;
 
-    private static IEnumerable<Statement> Notice(AppliedEvent<Source, SourceEvent> it) =>
-        it.Change switch
+    private static IEnumerable<Statement> Notice(AppliedEvent<Source, SourceEvent> applied) =>
+        applied.Change switch
         {
             SourceStopped { Code: not null } =>
             [
-                SourceNotices.Of("source.stopped", it.After.Centre, it.Id, null, it.At),
+                SourceNotices.Of("source.stopped", applied.After.Centre, applied.Id, null, applied.At),
             ],
-            SourceFailing when it.Before.State != SourceState.Failing =>
+            SourceFailing when applied.Before.State != SourceState.Failing =>
             [
-                SourceNotices.Of("source.failing", it.After.Centre, it.Id, null, it.At),
+                SourceNotices.Of("source.failing", applied.After.Centre, applied.Id, null, applied.At),
             ],
-            SourceSilent => [SourceNotices.Of("source.silent", it.After.Centre, it.Id, null, it.At)],
+            SourceSilent => [SourceNotices.Of("source.silent", applied.After.Centre, applied.Id, null, applied.At)],
             _ => [],
         };
 }

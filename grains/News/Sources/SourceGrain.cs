@@ -85,8 +85,9 @@ internal sealed partial class SourceGrain(
         var tooLong = SourceDraftFields.Address.Check(change.Address) ?? SourceDraftFields.Label.Check(change.Label);
         return await Record(
             command,
-            it =>
-                it.Change(command.By, change)
+            source =>
+                source
+                    .Change(command.By, change)
                     .Unless(tooLong)
                     .UnlessClosed(closed, one => one is SourceResumed ? closed : []),
             soon,
@@ -352,21 +353,21 @@ internal sealed partial class SourceGrain(
         }
     }
 
-    private static SourceHealth Health(Source state, PollRecord it) =>
+    private static SourceHealth Health(Source state, PollRecord record) =>
         new(
             State: state.State,
-            LastAttempt: it.Attempted,
-            LastSuccess: it.Succeeded,
-            LastError: it.Error,
-            Failures: it.Failures,
-            NextPoll: state.IsRead ? it.Next : null,
-            Format: it.Format,
-            ItemsSeen: it.ItemsSeen,
-            ItemsNew: it.ItemsNew,
-            LastItem: it.Times.IsEmpty ? null : it.Times[0],
-            UsualInterval: UsualInterval.Of(it.Times),
-            Flaws: it.Flaws,
-            Dropped: it.Dropped
+            LastAttempt: record.Attempted,
+            LastSuccess: record.Succeeded,
+            LastError: record.Error,
+            Failures: record.Failures,
+            NextPoll: state.IsRead ? record.Next : null,
+            Format: record.Format,
+            ItemsSeen: record.ItemsSeen,
+            ItemsNew: record.ItemsNew,
+            LastItem: record.Times.IsEmpty ? null : record.Times[0],
+            UsualInterval: UsualInterval.Of(record.Times),
+            Flaws: record.Flaws,
+            Dropped: record.Dropped
         );
 
     private async Task<Outcome<SourceView>> Record(

@@ -113,11 +113,11 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
         string Fits(Clause clause) =>
             clause switch
             {
-                Clause.Term it => Has($"{it.Text} "),
-                Clause.Beginning it => Has(it.Text),
-                Clause.Phrase it => Has($"{string.Join(' ', it.Terms)} "),
-                Clause.All it => $"({string.Join(" AND ", it.Of.Select(Fits))})",
-                Clause.Any it => $"({string.Join(" OR ", it.Of.Select(Fits))})",
+                Clause.Term term => Has($"{term.Text} "),
+                Clause.Beginning beginning => Has(beginning.Text),
+                Clause.Phrase phrase => Has($"{string.Join(' ', phrase.Terms)} "),
+                Clause.All all => $"({string.Join(" AND ", all.Of.Select(Fits))})",
+                Clause.Any any => $"({string.Join(" OR ", any.Of.Select(Fits))})",
                 _ => throw new InvalidOperationException("no words exclude others here"),
             };
 

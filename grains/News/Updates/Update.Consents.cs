@@ -84,6 +84,7 @@ internal sealed partial record Update
             (ConsentState.Accepted, ConsentAnswer.Accept)
                 when Unconfirmed.Any(it => it.Centre == centre && it.Writing < (read ?? Writings)) => Given(),
 
+
             (ConsentState.Accepted, ConsentAnswer.Accept)
             or
             (ConsentState.Declined, ConsentAnswer.Decline)
@@ -116,9 +117,12 @@ internal sealed partial record Update
     public IEnumerable<OrganisationId> Joining(UpdateEvent change) =>
         change switch
         {
-            UpdateDrafted it => [it.Owner],
-            CentresInvited it => it.Centres,
-            ConsentGiven { Consent: ConsentState.Accepted } it when !Accepted.Contains(it.Centre) => [it.Centre],
+            UpdateDrafted drafted => [drafted.Owner],
+            CentresInvited invited => invited.Centres,
+            ConsentGiven { Consent: ConsentState.Accepted } given when !Accepted.Contains(given.Centre) =>
+            [
+                given.Centre,
+            ],
             UpdatePublished or UpdateReinstated or PublicationScheduled => [Owner],
             _ => [],
         };
@@ -215,54 +219,54 @@ internal sealed partial record Update
                 ? Others
                 :
                 [
-                    .. Others.Select(it =>
-                        it.Consent == ConsentState.Accepted
-                            ? it with
+                    .. Others.Select(consent =>
+                        consent.Consent == ConsentState.Accepted
+                            ? consent with
                             {
                                 Consent = ConsentState.Invited,
                                 IsAskedAgain = true,
                             }
-                            : it
+                            : consent
                     ),
                 ],
         };
     }
 
-    private Update With(ConsentGiven it) =>
+    private Update With(ConsentGiven given) =>
         this with
         {
-            Others = Others.Answer(it.Centre, it.Consent),
-            DeclinedEarlierText = DeclinedEarlierText.Remove(it.Centre),
-            Unconfirmed = [.. Unconfirmed.Where(other => other.Centre != it.Centre), .. OutdatedSince(it)],
-            Answered = it.IsNews is true && !Answered.Contains(it.Centre) ? Answered.Add(it.Centre) : Answered,
+            Others = Others.Answer(given.Centre, given.Consent),
+            DeclinedEarlierText = DeclinedEarlierText.Remove(given.Centre),
+            Unconfirmed = [.. Unconfirmed.Where(other => other.Centre != given.Centre), .. OutdatedSince(given)],
+            Answered = given.IsNews is true && !Answered.Contains(given.Centre) ? Answered.Add(given.Centre) : Answered,
             Comments =
             [
-                .. Comments.Where(other => other.Centre != it.Centre),
-                .. it.CommentHash is { } hash ? new AnswerComment[] { new(it.Centre, hash) } : [],
+                .. Comments.Where(other => other.Centre != given.Centre),
+                .. given.CommentHash is { } hash ? new AnswerComment[] { new(given.Centre, hash) } : [],
             ],
         };
 
     /// <summary>Each text since the publication has a revision of its own; those before it are all in the first one.</summary>
-    private IEnumerable<OutdatedConsent> OutdatedSince(ConsentGiven it) =>
-        it.Writing is { } writing
-            ? [new(it.Centre, Math.Max(1, Revision - (Writings - writing))) { Writing = writing }]
+    private IEnumerable<OutdatedConsent> OutdatedSince(ConsentGiven given) =>
+        given.Writing is { } writing
+            ? [new(given.Centre, Math.Max(1, Revision - (Writings - writing))) { Writing = writing }]
             : [];
 
-    private Update With(InvitationTakenBack it)
+    private Update With(InvitationTakenBack takenBack)
     {
-        var others = Others.RemoveAll(other => other.Id == it.Centre);
+        var others = Others.RemoveAll(other => other.Id == takenBack.Centre);
         return this with
         {
             State = State == UpdateState.Inviting && others.IsEmpty ? UpdateState.Draft : State,
             Others = others,
-            Unconfirmed = Unconfirmed.RemoveAll(other => other.Centre == it.Centre),
-            Answered = Answered.Remove(it.Centre),
-            Comments = Comments.RemoveAll(other => other.Centre == it.Centre),
+            Unconfirmed = Unconfirmed.RemoveAll(other => other.Centre == takenBack.Centre),
+            Answered = Answered.Remove(takenBack.Centre),
+            Comments = Comments.RemoveAll(other => other.Centre == takenBack.Centre),
         };
     }
 
-    private Update With(AnswersRead it) =>
-        it.Centre == Owner
+    private Update With(AnswersRead read) =>
+        read.Centre == Owner
             ? this with
             {
                 Answered = [],
@@ -272,7 +276,7 @@ internal sealed partial record Update
             {
                 Unconfirmed =
                 [
-                    .. Unconfirmed.Select(other => other.Centre == it.Centre ? other with { IsRead = true } : other),
+                    .. Unconfirmed.Select(other => other.Centre == read.Centre ? other with { IsRead = true } : other),
                 ],
             };
 }

@@ -213,83 +213,91 @@ internal sealed partial record Update
     private Update Apply(UpdateEvent change) =>
         change switch
         {
-            ExternalIdAssigned it => With(it),
+            ExternalIdAssigned assigned => With(assigned),
             WriterChanged => this with { Imported = null, FormerOrigins = AndFormerOrigins(Imported?.LinkHash) },
-            UpdateReinstated it => Reinstated(it.At),
-            UpdateDrafted it => this with
+            UpdateReinstated reinstated => Reinstated(reinstated.At),
+            UpdateDrafted drafted => this with
             {
                 State = UpdateState.Draft,
-                Owner = it.Owner,
-                Said = it.Said,
+                Owner = drafted.Owner,
+                Said = drafted.Said,
                 Writings = 1,
                 Revision = 1,
-                Created = it.At,
-                FirstPublished = it.FirstPublished,
-                Source = it.Source,
-                Imported = it.Imported,
-                HadFiles = !it.Said.AllFiles.IsEmpty,
-                IsOfMember = it.OfMember is true,
+                Created = drafted.At,
+                FirstPublished = drafted.FirstPublished,
+                Source = drafted.Source,
+                Imported = drafted.Imported,
+                HadFiles = !drafted.Said.AllFiles.IsEmpty,
+                IsOfMember = drafted.OfMember is true,
             },
-            UpdateEdited it => Saying(it.Said, it.Kind).WithOrigin(it.Imported ?? SaidAtSource(it.AtSource, it.Said)),
-            UpdateRevised it => Saying(it.Said, it.Kind)
-                .WithOrigin(it.Imported ?? SaidAtSource(it.AtSource, it.Said)) with
+            UpdateEdited edited => Saying(edited.Said, edited.Kind)
+                .WithOrigin(edited.Imported ?? SaidAtSource(edited.AtSource, edited.Said)),
+            UpdateRevised revised => Saying(revised.Said, revised.Kind)
+                .WithOrigin(revised.Imported ?? SaidAtSource(revised.AtSource, revised.Said)) with
             {
-                Revision = it.Revision,
-                Revised = it.At,
+                Revision = revised.Revision,
+                Revised = revised.At,
             },
-            CentresInvited it => this with
+            CentresInvited invited => this with
             {
                 State = State == UpdateState.Draft ? UpdateState.Inviting : State,
-                Others = Others.Invite(it.Centres, it.AreMembers is true),
-                DeclinedEarlierText = DeclinedEarlierText.RemoveRange(it.Centres),
-                Answered = Answered.RemoveRange(it.Centres),
+                Others = Others.Invite(invited.Centres, invited.AreMembers is true),
+                DeclinedEarlierText = DeclinedEarlierText.RemoveRange(invited.Centres),
+                Answered = Answered.RemoveRange(invited.Centres),
             },
-            ConsentGiven it => With(it),
-            InvitationTakenBack it => With(it),
-            AnswersRead it => With(it),
-            UpdateNetworkRemoved it => With(it),
-            TextsRedacted { OfAnswers: true } it => this with
+            ConsentGiven given => With(given),
+            InvitationTakenBack takenBack => With(takenBack),
+            AnswersRead read => With(read),
+            UpdateNetworkRemoved removed => With(removed),
+            TextsRedacted { OfAnswers: true } redacted => this with
             {
-                Comments = Comments.RemoveAll(other => it.Hashes.Contains(other.Hash)),
+                Comments = Comments.RemoveAll(other => redacted.Hashes.Contains(other.Hash)),
             },
-            TextsRedacted { OfDrafts: true } it => this with { ErasedDrafts = ErasedDrafts.AddRange(it.Hashes) },
-            UpdatePublished it => this with
+            TextsRedacted { OfDrafts: true } redacted => this with
+            {
+                ErasedDrafts = ErasedDrafts.AddRange(redacted.Hashes),
+            },
+            UpdatePublished published => this with
             {
                 State = UpdateState.Published,
-                Published = it.Published,
-                Entered = it.At,
+                Published = published.Published,
+                Entered = published.At,
                 PublishAt = null,
                 Missed = null,
             },
-            PublicationScheduled it => this with { PublishAt = it.PublishAt, Missed = null },
+            PublicationScheduled scheduled => this with { PublishAt = scheduled.PublishAt, Missed = null },
             PublicationUnscheduled => this with { PublishAt = null, Missed = null },
-            PublicationMissed it => this with { PublishAt = null, Missed = it.Code },
-            TextsRedacted it => this with { Redactions = Redactions.Add(it), Said = Said.Without(it) },
-            UpdateMerged it => this with { PublishAt = null, State = UpdateState.Merged, MergedInto = it.Into },
-            UpdateWithdrawn it when State == UpdateState.Withdrawn => this with
+            PublicationMissed missed => this with { PublishAt = null, Missed = missed.Code },
+            TextsRedacted redacted => this with
+            {
+                Redactions = Redactions.Add(redacted),
+                Said = Said.Without(redacted),
+            },
+            UpdateMerged merged => this with { PublishAt = null, State = UpdateState.Merged, MergedInto = merged.Into },
+            UpdateWithdrawn withdrawn when State == UpdateState.Withdrawn => this with
             {
                 // Erasing an update gives its withdrawal and its redactions one reason.
-                ReasonHash = it.ReasonHash,
+                ReasonHash = withdrawn.ReasonHash,
                 Redactions =
                 [
                     .. Redactions.Select(one =>
-                        one.ReasonHash == ReasonHash ? one with { ReasonHash = it.ReasonHash } : one
+                        one.ReasonHash == ReasonHash ? one with { ReasonHash = withdrawn.ReasonHash } : one
                     ),
                 ],
             },
-            UpdateWithdrawn it => this with
+            UpdateWithdrawn withdrawn => this with
             {
                 PublishAt = null,
                 State = UpdateState.Withdrawn,
-                Withdrawn = it.At,
-                ReasonHash = it.ReasonHash,
+                Withdrawn = withdrawn.At,
+                ReasonHash = withdrawn.ReasonHash,
             },
-            DraftDeleted it => this with
+            DraftDeleted deleted => this with
             {
                 State = UpdateState.Deleted,
                 PublishAt = null,
                 Missed = null,
-                EraseAt = it.EraseAt,
+                EraseAt = deleted.EraseAt,
             },
             DraftRestored => this with
             {

@@ -47,41 +47,42 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
     public string Act(string id, UpdateEvent change) =>
         change switch
         {
-            UpdateDrafted { Imported: { } imported } it =>
-                $"imported the update {id} from the source {imported.Source} for {it.Owner}",
-            UpdateDrafted it => $"created the update {id} for {it.Owner}",
+            UpdateDrafted { Imported: { } imported } drafted =>
+                $"imported the update {id} from the source {imported.Source} for {drafted.Owner}",
+            UpdateDrafted drafted => $"created the update {id} for {drafted.Owner}",
             UpdateEdited { AtSource: true } => $"edited the draft of the update {id}, as its source did",
-            UpdateRevised { AtSource: true } it =>
-                $"revised the update {id}, now revision {it.Revision}, as its source did",
+            UpdateRevised { AtSource: true } revised =>
+                $"revised the update {id}, now revision {revised.Revision}, as its source did",
             UpdateEdited => $"edited the draft of the update {id}",
-            UpdateRevised it => $"revised the update {id}, now revision {it.Revision}",
-            CentresInvited it => $"invited {Actor.And(it.Centres)} to co-publish the update {id}",
+            UpdateRevised revised => $"revised the update {id}, now revision {revised.Revision}",
+            CentresInvited invited => $"invited {Actor.And(invited.Centres)} to co-publish the update {id}",
             ConsentGiven { Consent: ConsentState.Accepted, Centre: var centre } =>
                 $"accepted for {centre} to co-publish the update {id}",
             ConsentGiven { Consent: ConsentState.Declined, Centre: var centre } =>
                 $"declined for {centre} to co-publish the update {id}",
-            ConsentGiven it => $"withdrew the consent of {it.Centre} to co-publish the update {id}",
-            InvitationTakenBack it => $"took back the invitation of {it.Centre} to co-publish the update {id}",
-            AnswersRead it => $"read for {it.Centre} what others did with the update {id}",
+            ConsentGiven given => $"withdrew the consent of {given.Centre} to co-publish the update {id}",
+            InvitationTakenBack takenBack =>
+                $"took back the invitation of {takenBack.Centre} to co-publish the update {id}",
+            AnswersRead read => $"read for {read.Centre} what others did with the update {id}",
             TextsRedacted { OfAnswers: true } => $"erased words that came with answers about the update {id}",
             UpdatePublished { AsScheduled: true } => $"published the update {id}, as scheduled",
             UpdatePublished => $"published the update {id}",
-            PublicationScheduled it =>
-                $"scheduled the update {id} for {it.PublishAt.ToUniversalTime():yyyy-MM-dd'T'HH:mm:ss'Z'}",
+            PublicationScheduled scheduled =>
+                $"scheduled the update {id} for {scheduled.PublishAt.ToUniversalTime():yyyy-MM-dd'T'HH:mm:ss'Z'}",
             PublicationUnscheduled => $"cancelled the schedule of the update {id}",
-            PublicationMissed it => $"could not publish the update {id} as scheduled ({it.Code})",
+            PublicationMissed missed => $"could not publish the update {id} as scheduled ({missed.Code})",
             TextsRedacted { OfDrafts: true } => $"erased earlier drafts of the update {id}",
             TextsRedacted { Languages.IsEmpty: true, Pictures: not null } => $"erased pictures of the update {id}",
             TextsRedacted { Languages.IsEmpty: true } => $"erased replaced files of the update {id}",
-            TextsRedacted it =>
-                $"redacted the text of revision {it.Revision} in {Actor.And(it.Languages)} of the update {id}",
-            UpdateNetworkRemoved it => $"removed the update {id} from the network {it.Network}",
+            TextsRedacted redacted =>
+                $"redacted the text of revision {redacted.Revision} in {Actor.And(redacted.Languages)} of the update {id}",
+            UpdateNetworkRemoved removed => $"removed the update {id} from the network {removed.Network}",
             ExternalIdAssigned => $"gave the update {id} the id that it has on another website",
             WriterChanged { Writer: PostWriter.Mirror } => $"let the update {id} follow the mirror of its website",
             WriterChanged => $"let the update {id} follow the WordPress import",
             UpdateReinstated => $"reinstated the update {id}, as its source did",
             UpdateWithdrawn { AtSource: true } => $"withdrew the update {id}, as its source did",
-            UpdateMerged it => $"merged the update {id} with the update {it.Into}",
+            UpdateMerged merged => $"merged the update {id} with the update {merged.Into}",
             UpdateWithdrawn => $"withdrew the update {id}",
             DraftDeleted => $"deleted the draft {id}",
             DraftRestored => $"restored the deleted draft {id}",
@@ -147,18 +148,18 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             .. Deadlines.Of($"update/u:{happened.Id}", happened.Before.Due, happened.After.Due),
         ];
 
-    private static Statement Row(AppliedEvent<Update, UpdateEvent> it)
+    private static Statement Row(AppliedEvent<Update, UpdateEvent> applied)
     {
-        var (after, id) = (it.After, it.Id);
+        var (after, id) = (applied.After, applied.Id);
 
         // Only the command that creates the row counts.
-        var source = AnnouncementSources.Of(it);
+        var source = AnnouncementSources.Of(applied);
         return Statement.Of(
             $"""
             INSERT INTO update_row (id, version, state, owner, revision, created, dated, published, revised, withdrawn, reason_hash, others, topics, tags, networks,
               audience, redactions, publish_at, imported_from, link_hash, merged_into, picture, attached, material,
               announced_activity, announced_text)
-            VALUES ({id}, {it.Version}, {after.State.Word()}, {after.Owner.Value}, {after.Revision}, {after.Created}, {after.Dated}, {after.Published},
+            VALUES ({id}, {applied.Version}, {after.State.Word()}, {after.Owner.Value}, {after.Revision}, {after.Created}, {after.Dated}, {after.Published},
               {after.Revised}, {after.Withdrawn}, {after.ReasonHash}, {JournalJson.Write(
                 after.Others.WithOwner(after.Owner, after.IsOfMember)
             )}, {JournalJson.Write(after.Said.Topics)},
@@ -182,42 +183,42 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         };
     }
 
-    private static IEnumerable<Statement> Variants(AppliedEvent<Update, UpdateEvent> it) =>
+    private static IEnumerable<Statement> Variants(AppliedEvent<Update, UpdateEvent> applied) =>
         [
-            .. it.Before.Revision == it.After.Revision
+            .. applied.Before.Revision == applied.After.Revision
                 ?
                 [
                     Statement.Of(
-                        $"DELETE FROM update_variant WHERE update_id = {it.Id} AND revision = {it.After.Revision}"
+                        $"DELETE FROM update_variant WHERE update_id = {applied.Id} AND revision = {applied.After.Revision}"
                     ),
                 ]
                 : ImmutableArray<Statement>.Empty,
-            .. it.After.Said.Texts.Select(
+            .. applied.After.Said.Texts.Select(
                 (text, i) =>
                     Statement.Of(
                         $"""
                         INSERT INTO update_variant (update_id, revision, place, language, hash)
-                        VALUES ({it.Id}, {it.After.Revision}, {i}, {text.Language}, {text.Hash})
+                        VALUES ({applied.Id}, {applied.After.Revision}, {i}, {text.Language}, {text.Hash})
                         """
                     )
             ),
         ];
 
     /// <summary>The change events. Those of an update for members appear only in the change logs of its networks.</summary>
-    private static IEnumerable<Statement> Change(AppliedEvent<Update, UpdateEvent> it)
+    private static IEnumerable<Statement> Change(AppliedEvent<Update, UpdateEvent> applied)
     {
-        var type = (it.Before.State == UpdateState.Published, it.After.State == UpdateState.Published) switch
+        var type = (applied.Before.State == UpdateState.Published, applied.After.State == UpdateState.Published) switch
         {
-            _ when it.Change is TextsRedacted { OfAnswers: true } or TextsRedacted { OfDrafts: true } => null,
-            _ when it.Change is TextsRedacted && it.After.Published is null => null,
-            _ when it.Change is TextsRedacted => "update.redacted",
+            _ when applied.Change is TextsRedacted { OfAnswers: true } or TextsRedacted { OfDrafts: true } => null,
+            _ when applied.Change is TextsRedacted && applied.After.Published is null => null,
+            _ when applied.Change is TextsRedacted => "update.redacted",
             (false, true) => "update.published",
-            (true, false) when it.After.State == UpdateState.Merged => "update.merged",
+            (true, false) when applied.After.State == UpdateState.Merged => "update.merged",
             (true, false) => "update.withdrawn",
-            (true, true) when it.Before.Revision != it.After.Revision => "update.revised",
+            (true, true) when applied.Before.Revision != applied.After.Revision => "update.revised",
             (true, true)
-                when !it.Before.Feeds.SetEquals(it.After.Feeds)
-                    || !it.Before.Accepted.SequenceEqual(it.After.Accepted) => "update.centres_changed",
+                when !applied.Before.Feeds.SetEquals(applied.After.Feeds)
+                    || !applied.Before.Accepted.SequenceEqual(applied.After.Accepted) => "update.centres_changed",
             _ => null,
         };
         if (type is null)
@@ -225,23 +226,23 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             return [];
         }
 
-        var revision = it.Change is TextsRedacted redacted ? redacted.Revision : it.After.Revision;
+        var revision = applied.Change is TextsRedacted redacted ? redacted.Revision : applied.After.Revision;
         var isGone = type is "update.redacted" or "update.withdrawn" or "update.merged";
-        if (!it.After.IsForMembers)
+        if (!applied.After.IsForMembers)
         {
-            return [PublicChanges.Of(type, "update", it.Id, revision, it.At, isGone)];
+            return [PublicChanges.Of(type, "update", applied.Id, revision, applied.At, isGone)];
         }
 
         // Networks that were removed get a deletion.
-        var networks = it.After.Said.Networks;
-        var left = it.Before.State == UpdateState.Published ? it.Before.Said.Networks.Except(networks) : [];
+        var networks = applied.After.Said.Networks;
+        var left = applied.Before.State == UpdateState.Published ? applied.Before.Said.Networks.Except(networks) : [];
         return
         [
             .. networks.Select(network =>
-                PublicChanges.OfMembers(network.Value, type, "update", it.Id, revision, it.At, isGone)
+                PublicChanges.OfMembers(network.Value, type, "update", applied.Id, revision, applied.At, isGone)
             ),
             .. left.Select(network =>
-                PublicChanges.OfMembers(network.Value, type, "update", it.Id, revision, it.At, deleted: true)
+                PublicChanges.OfMembers(network.Value, type, "update", applied.Id, revision, applied.At, deleted: true)
             ),
         ];
     }

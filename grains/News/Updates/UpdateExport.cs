@@ -14,15 +14,15 @@ internal sealed class UpdateExport(
         updates.Slice(
             range,
             it => it is { State: UpdateState.Published, IsForMembers: false },
-            async it =>
+            async past =>
             {
                 // Anybody can ask for an export at an earlier position.
-                var isSuperseded = it.Then.Revision < it.Now.OldestRevisionFor(Caller.Public);
+                var isSuperseded = past.Then.Revision < past.Now.OldestRevisionFor(Caller.Public);
                 var view = await UpdateViews.Of(
-                    new(it.Id),
-                    new(isSuperseded ? it.Now : it.Then, it.Version),
+                    new(past.Id),
+                    new(isSuperseded ? past.Now : past.Then, past.Version),
                     Caller.Public,
-                    it.Stream,
+                    past.Stream,
                     new(store),
                     cancellation
                 );

@@ -25,8 +25,9 @@ internal sealed partial class UpdateGrain
         return await UnlessClosed(
             command,
             [answer.Centre],
-            (it, who) =>
-                it.Answer(who, answer.Centre, answer.Answer, read, comment?.Hash)
+            (update, who) =>
+                update
+                    .Answer(who, answer.Centre, answer.Answer, read, comment?.Hash)
                     .Unless(InvitationAnswerFields.Comment.Check(answer.Comment)),
             AppendExtras.None with
             {

@@ -125,9 +125,11 @@ internal sealed partial class UpdateGrain
         var outcome = await UnlessClosed(
             command,
             [draft.Owner, .. draft.Invite],
-            (it, who) =>
+            (update, who) =>
                 alt.AddTo(
-                    it.Draft(who, draft, said, facts, Clock.Now(), source).Then(_ => Update.Identify(externalId?.Hash)),
+                    update
+                        .Draft(who, draft, said, facts, Clock.Now(), source)
+                        .Then(_ => Update.Identify(externalId?.Hash)),
                     Clock.Now()
                 ),
             AppendExtras.None with

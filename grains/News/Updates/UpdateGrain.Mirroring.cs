@@ -177,8 +177,8 @@ internal sealed partial class UpdateGrain
         if (before.Ignores(post) || before.Ignores(sent) || !past.AcceptsMirror || isHeldBack)
         {
             // Nothing is recorded, because even the request's fingerprint would be a digest of erased content.
-            return (await GetExternal(command.By, cancellation)).Select(it =>
-                it with
+            return (await GetExternal(command.By, cancellation)).Select(update =>
+                update with
                 {
                     Result = MirrorResult.Ignored,
                 }

@@ -23,8 +23,8 @@ internal sealed partial class UpdateGrain
         ForgetIfUnknown();
         var durable = Journal.Durable;
         return
-            durable.State is { State: UpdateState.Deleted, EraseAt: { } at } it
-            && by.MayReadFor(it.Owner)
+            durable.State is { State: UpdateState.Deleted, EraseAt: { } at } update
+            && by.MayReadFor(update.Owner)
             && by.MayReadUpdates()
             ? new DeletedUpdate(await history.View(Id, durable, by, cancellation), at)
             : UpdateRefusals.NotFound;
@@ -45,10 +45,10 @@ internal sealed partial class UpdateGrain
         );
     }
 
-    private async Task EraseDeleted(Update it, CancellationToken cancellation)
+    private async Task EraseDeleted(Update update, CancellationToken cancellation)
     {
         var stored = WrittenText.Of("", NotRestored);
-        Command command = new(it.SystemEditor, $"{Id}@{it.EraseAt:O}", "") { IsExpiry = true };
+        Command command = new(update.SystemEditor, $"{Id}@{update.EraseAt:O}", "") { IsExpiry = true };
         var outcome = await Record(
             command,
             (now, _) => now.DiscardWhenDue(NotRestored, stored.Hash, Clock.Now()),

@@ -116,15 +116,15 @@ internal sealed partial class UpdateGrain(
 
     protected override async Task HandleDue(CancellationToken cancellation)
     {
-        var it = Journal.Durable.State;
-        if (it.PublishAt is null)
+        var update = Journal.Durable.State;
+        if (update.PublishAt is null)
         {
-            await EraseDeleted(it, cancellation);
+            await EraseDeleted(update, cancellation);
             return;
         }
 
-        var facts = await lookup.Facts(it.Owner, [], it.Said.Networks, cancellation);
-        Command command = new(it.SystemEditor, $"{Id}@{it.PublishAt:O}", "");
+        var facts = await lookup.Facts(update.Owner, [], update.Said.Networks, cancellation);
+        Command command = new(update.SystemEditor, $"{Id}@{update.PublishAt:O}", "");
         await Record(command, (now, _) => now.PublishAsScheduled(facts, Clock.Now()), AppendExtras.None, cancellation);
     }
 
@@ -255,7 +255,7 @@ internal sealed partial class UpdateGrain(
 
     /// <summary>True for a merged update, whose texts only its own centre still sees.</summary>
     private bool HasNoTextsFor(Caller by) =>
-        Journal.Durable.State is { State: UpdateState.Merged } it && !it.Concerns(by);
+        Journal.Durable.State is { State: UpdateState.Merged } update && !update.Concerns(by);
 
     /// <summary>Looks up the caller's relation to the update, again if the update changed meanwhile, because its audience may have changed.</summary>
     private async Task<UpdateViewer> Look(Caller by, CancellationToken cancellation)
@@ -263,9 +263,9 @@ internal sealed partial class UpdateGrain(
         active.Use();
         while (true)
         {
-            var it = Journal.Durable.State;
-            var who = await lookup.Look(it, by, cancellation);
-            if (ReferenceEquals(it, Journal.Durable.State))
+            var update = Journal.Durable.State;
+            var who = await lookup.Look(update, by, cancellation);
+            if (ReferenceEquals(update, Journal.Durable.State))
             {
                 return who;
             }

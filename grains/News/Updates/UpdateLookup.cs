@@ -121,14 +121,14 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
     }
 
     /// <summary>Looks up the caller's membership, if it makes a difference.</summary>
-    public async Task<UpdateViewer> Look(Update it, Caller by, CancellationToken cancellation) =>
+    public async Task<UpdateViewer> Look(Update update, Caller by, CancellationToken cancellation) =>
         new(
             by,
-            it.IsForMembers
-                && !it.Concerns(by)
+            update.IsForMembers
+                && !update.Concerns(by)
                 && by.MayReadUpdates()
                 && by is { Organisation: { } organisation, Role: >= Role.Reader }
-                && await grains.NetworkQueries.IsMember(it.Said.Networks, organisation, cancellation)
+                && await grains.NetworkQueries.IsMember(update.Said.Networks, organisation, cancellation)
         );
 
     /// <summary>True if one of the organisations is no member organisation.</summary>

@@ -71,13 +71,15 @@ internal static class UpdateViews
     )
     {
         var answers = ImmutableArray.CreateBuilder<CentreConsent>(of.Others.Length);
-        foreach (var it in of.Others)
+        foreach (var consent in of.Others)
         {
             var hash =
-                by.MayReadFor(of.Owner) || by.MayReadFor(it.Id)
-                    ? of.Comments.FirstOrDefault(other => other.Centre == it.Id)?.Hash
+                by.MayReadFor(of.Owner) || by.MayReadFor(consent.Id)
+                    ? of.Comments.FirstOrDefault(other => other.Centre == consent.Id)?.Hash
                     : null;
-            answers.Add(hash is null ? it : it with { Comment = await texts.Body(stream, hash, cancellation) });
+            answers.Add(
+                hash is null ? consent : consent with { Comment = await texts.Body(stream, hash, cancellation) }
+            );
         }
 
         return answers.MoveToImmutable();
@@ -91,10 +93,15 @@ internal static class UpdateViews
     )
     {
         var redactions = ImmutableArray.CreateBuilder<Redaction>();
-        foreach (var it in of.Redactions)
+        foreach (var redacted in of.Redactions)
         {
             redactions.Add(
-                new(it.Revision, it.Languages, it.At, await texts.Body(stream, it.ReasonHash, cancellation))
+                new(
+                    redacted.Revision,
+                    redacted.Languages,
+                    redacted.At,
+                    await texts.Body(stream, redacted.ReasonHash, cancellation)
+                )
             );
         }
 

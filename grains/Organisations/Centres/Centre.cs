@@ -139,10 +139,10 @@ internal sealed record Centre
     public Centre With(CentreEvent change) =>
         change switch
         {
-            CentreClosed it => this with { Closing = it.Closing },
+            CentreClosed closed => this with { Closing = closed.Closing },
             CentreReopened => this with { Closing = null },
-            CentreCreated it => this with { Profile = it.Profile },
-            CentreChanged it => this with { Profile = it.Profile },
+            CentreCreated created => this with { Profile = created.Profile },
+            CentreChanged changed => this with { Profile = changed.Profile },
             _ => this,
         };
 

@@ -49,44 +49,57 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
     public IEnumerable<CentreEvent> ErasedAgain(RepeatedErasure<Centre, CentreEvent> erased)
     {
         yield return new CentreRedacted(erased.Hashes, erased.Reason.Body);
-        if (erased.Now.Profile is { Name: "" } it)
+        if (erased.Now.Profile is { Name: "" } profile)
         {
-            yield return new CentreChanged(CentreProfileFields.All.Erase(it) with { Name = erased.Id, Contact = null });
+            yield return new CentreChanged(
+                CentreProfileFields.All.Erase(profile) with
+                {
+                    Name = erased.Id,
+                    Contact = null,
+                }
+            );
         }
     }
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Centre, CentreEvent> it) => [new(it.Id)];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Centre, CentreEvent> applied) => [new(applied.Id)];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Centre, CentreEvent> it) =>
+    public ImmutableArray<Statement> Rows(AppliedEvent<Centre, CentreEvent> applied) =>
         [
-            .. it.Change is CentreCreated ? [Organisations.Take(it.Id, "centre")] : ImmutableArray<Statement>.Empty,
+            .. applied.Change is CentreCreated
+                ? [Organisations.Take(applied.Id, "centre")]
+                : ImmutableArray<Statement>.Empty,
             Statement.Of(
                 $"""
                 INSERT INTO centre_row (id, version, kind, region, profile, closing)
-                VALUES ({it.Id}, {it.Version}, {it.After.Profile!.Kind.Word()}, {it.After.Profile.Region}, {JournalJson.Write(
-                    it.After.Profile
+                VALUES ({applied.Id}, {applied.Version}, {applied.After.Profile!.Kind.Word()}, {applied.After.Profile.Region}, {JournalJson.Write(
+                    applied.After.Profile
                 )},
-                  {(it.After.Closing is { } closing ? JournalJson.Write(closing) : null)})
+                  {(applied.After.Closing is { } closing ? JournalJson.Write(closing) : null)})
                 ON CONFLICT (id) DO UPDATE SET version = excluded.version, kind = excluded.kind, region = excluded.region, profile = excluded.profile,
                   closing = excluded.closing
                 """
             ),
-            .. it.Change is CentreRedacted
+            .. applied.Change is CentreRedacted
                 ? ImmutableArray<Statement>.Empty
                 :
                 [
                     PublicChanges.Of(
-                        it.Change is CentreCreated ? "centre.created" : "centre.changed",
+                        applied.Change is CentreCreated ? "centre.created" : "centre.changed",
                         "centre",
-                        it.Id,
-                        it.Version,
-                        it.At
+                        applied.Id,
+                        applied.Version,
+                        applied.At
                     ),
                 ],
-            .. PictureUses.Rows(Name, it.Id, PictureOf(it.Before), PictureOf(it.After)),
-            .. FormerRegions.Rows(it.Id, it.Before.Profile?.Region, it.After.Profile.Region),
-            .. Logos.Rows(Name, it.Id, it.Before.Profile?.Logo, it.After.Profile?.Logo),
-            .. SearchDocument.Rows($"centre/o:{it.Id}", it.Id, Sheet(it.Id, it.Before), Sheet(it.Id, it.After)),
+            .. PictureUses.Rows(Name, applied.Id, PictureOf(applied.Before), PictureOf(applied.After)),
+            .. FormerRegions.Rows(applied.Id, applied.Before.Profile?.Region, applied.After.Profile.Region),
+            .. Logos.Rows(Name, applied.Id, applied.Before.Profile?.Logo, applied.After.Profile?.Logo),
+            .. SearchDocument.Rows(
+                $"centre/o:{applied.Id}",
+                applied.Id,
+                Sheet(applied.Id, applied.Before),
+                Sheet(applied.Id, applied.After)
+            ),
         ];
 
     private static SearchDocument? Sheet(string id, Centre of) =>

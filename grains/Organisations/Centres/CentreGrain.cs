@@ -75,7 +75,7 @@ internal sealed class CentreGrain(
         (await EraseEarlier(command, it => it.Redact(command.By, Id, [], reason), reason, cancellation)).Select(View);
 
     public async Task<Outcome<CentreView>> Get(CancellationToken cancellation) =>
-        await Current(cancellation) is { } it ? View(it) : CentreRefusals.NotFound;
+        await Current(cancellation) is { } current ? View(current) : CentreRefusals.NotFound;
 
     public async Task<bool> IsClosed(CancellationToken cancellation) =>
         await Current(cancellation) is { State.Closing: not null };

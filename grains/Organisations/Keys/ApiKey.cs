@@ -135,8 +135,8 @@ internal sealed record ApiKey
 
     /// <summary>Where the link leads. Whoever has the complete link may know that, also when it no longer works.</summary>
     public Outcome<SignInLinkTarget> LinkTarget(string presented, DateTimeOffset now) =>
-        Request is { Purpose: KeyPurpose.SignInLink } it && Matches(presented)
-            ? new SignInLinkTarget(it.Organisation, Holds(now))
+        Request is { Purpose: KeyPurpose.SignInLink } request && Matches(presented)
+            ? new SignInLinkTarget(request.Organisation, Holds(now))
             : KeyRefusals.LinkEnded;
 
     /// <summary>Registers a passkey of the caller, which signs them in with their current organisation and role.</summary>
@@ -160,7 +160,7 @@ internal sealed record ApiKey
 
     /// <summary>True while the key itself is valid: not revoked, expired or replaced.</summary>
     public bool Holds(DateTimeOffset now) =>
-        Request is { } it && Revoked is null && !(it.Expires <= now) && !(Retires <= now);
+        Request is { } request && Revoked is null && !(request.Expires <= now) && !(Retires <= now);
 
     /// <summary>
     /// True for the caller's own sessions and passkeys, which they can revoke themselves. Only those for the same organisation count, because a leader of one
@@ -189,12 +189,18 @@ internal sealed record ApiKey
     {
         return
             Matches(presented)
-            && Request is { Purpose: not KeyPurpose.SignInLink } it
+            && Request is { Purpose: not KeyPurpose.SignInLink } request
             && Holds(now)
             && personsRole != Role.None
-            ? new Caller(it.Person, it.Organisation, personsRole < it.Role ? personsRole.Value : it.Role, it.Scopes, id)
+            ? new Caller(
+                request.Person,
+                request.Organisation,
+                personsRole < request.Role ? personsRole.Value : request.Role,
+                request.Scopes,
+                id
+            )
             {
-                IsOldSession = it.Purpose == KeyPurpose.Session && now - Issued > RecentSession,
+                IsOldSession = request.Purpose == KeyPurpose.Session && now - Issued > RecentSession,
                 FirstKey = First,
             }
             : KeyRefusals.Unknown;
@@ -212,16 +218,16 @@ internal sealed record ApiKey
     public ApiKey With(KeyEvent change) =>
         change switch
         {
-            KeyIssued it => this with
+            KeyIssued issued => this with
             {
-                Request = WithoutLabel(it.Request),
-                Hash = it.Hash,
-                Issued = it.At,
-                Passkey = it.Passkey,
-                First = it.First,
+                Request = WithoutLabel(issued.Request),
+                Hash = issued.Hash,
+                Issued = issued.At,
+                Passkey = issued.Passkey,
+                First = issued.First,
             },
-            KeyRotated it => this with { Successor = it.Successor, Retires = it.Until },
-            KeyRevoked it => this with { Revoked = it.At },
+            KeyRotated rotated => this with { Successor = rotated.Successor, Retires = rotated.Until },
+            KeyRevoked revoked => this with { Revoked = revoked.At },
             _ => this,
         };
 

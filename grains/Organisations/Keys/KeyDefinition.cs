@@ -22,36 +22,36 @@ internal sealed class KeyDefinition : IAggregateDefinition<ApiKey, KeyEvent>
     public string Act(string id, KeyEvent change) =>
         change switch
         {
-            KeyIssued it =>
-                $"issued the key {id}, which acts{(it.Request.Organisation is { } organisation ? $" for {organisation}" : "")} as {RoleName.Of(it.Request.Role)}{(it.Request.Person is { } person ? $" for the person {person}" : "")}",
-            KeyRotated it => $"replaced the key {id} by {it.Successor}",
+            KeyIssued issued =>
+                $"issued the key {id}, which acts{(issued.Request.Organisation is { } organisation ? $" for {organisation}" : "")} as {RoleName.Of(issued.Request.Role)}{(issued.Request.Person is { } person ? $" for the person {person}" : "")}",
+            KeyRotated rotated => $"replaced the key {id} by {rotated.Successor}",
             KeyRevoked => $"revoked the key {id}",
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
     /// <summary>Without the hash, and without the label that events of earlier releases have.</summary>
     public KeyEvent Shown(KeyEvent change) =>
-        change is KeyIssued it
-            ? it with
+        change is KeyIssued issued
+            ? issued with
             {
-                Request = it.Request with { Label = "" },
+                Request = issued.Request with { Label = "" },
                 Hash = null!,
                 Passkey = null,
             }
             : change;
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<ApiKey, KeyEvent> it) =>
-        it.After.Request?.Organisation is { } organisation ? [organisation] : [];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<ApiKey, KeyEvent> applied) =>
+        applied.After.Request?.Organisation is { } organisation ? [organisation] : [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<ApiKey, KeyEvent> it) =>
+    public ImmutableArray<Statement> Rows(AppliedEvent<ApiKey, KeyEvent> applied) =>
         [
             Statement.Of(
                 $"""
                 INSERT INTO key_row (id, organisation, person, request, issued, revoked, successor, retires)
-                VALUES ({it.Id}, {it.After.Request!.Organisation?.Value}, {it.After.Request.Person?.Value}, {JournalJson.Write(
-                    it.After.Request
-                )}, {it.After.Issued}, {it.After.Revoked},
-                  {it.After.Successor?.Value}, {it.After.Retires})
+                VALUES ({applied.Id}, {applied.After.Request!.Organisation?.Value}, {applied.After.Request.Person?.Value}, {JournalJson.Write(
+                    applied.After.Request
+                )}, {applied.After.Issued}, {applied.After.Revoked},
+                  {applied.After.Successor?.Value}, {applied.After.Retires})
                 ON CONFLICT (id) DO UPDATE SET revoked = excluded.revoked, successor = excluded.successor, retires = excluded.retires
                 """
             ),

@@ -55,14 +55,14 @@ internal sealed class KeyGrain(
     {
         // Revokes each key before looking up its successor, so that it cannot be rotated in between.
         var first = await Revoke(command, cancellation);
-        for (var it = first; it is { Succeeded: true, Value.Successor: { } successor }; )
+        for (var outcome = first; outcome is { Succeeded: true, Value.Successor: { } successor }; )
         {
-            it = await GrainFactory
+            outcome = await GrainFactory
                 .ApiKey(successor)
                 .Revoke(command with { Id = $"{command.Id}:{successor}", Expected = null }, cancellation);
-            if (!it.Succeeded)
+            if (!outcome.Succeeded)
             {
-                return it;
+                return outcome;
             }
         }
 
@@ -310,9 +310,9 @@ internal sealed class KeyGrain(
         Command command,
         CancellationToken cancellation
     ) =>
-        outcome.Then(it =>
+        outcome.Then(current =>
             WithLabel(
-                it.State.View(Id, Journal.Durable.State.Revoked is null ? secret : null, command.By.Person),
+                current.State.View(Id, Journal.Durable.State.Revoked is null ? secret : null, command.By.Person),
                 cancellation
             )
         );

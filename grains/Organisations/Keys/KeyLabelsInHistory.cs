@@ -31,13 +31,13 @@ internal sealed class KeyLabelsInHistory(IReadModel readModel) : IErasableDetail
         ).ToDictionary(it => it.Id, it => it.Label, StringComparer.Ordinal);
         return
         [
-            .. events.Select(it =>
-                it.Type == Issued && labels.TryGetValue(IdIn(it), out var label)
-                    ? it with
+            .. events.Select(entry =>
+                entry.Type == Issued && labels.TryGetValue(IdIn(entry), out var label)
+                    ? entry with
                     {
-                        Data = WithLabel(it.Data, label),
+                        Data = WithLabel(entry.Data, label),
                     }
-                    : it
+                    : entry
             ),
         ];
     }

@@ -68,8 +68,8 @@ internal sealed record Member
     public Member With(MemberEvent change) =>
         change switch
         {
-            MemberCreated it => this with { Profile = it.Profile },
-            MemberChanged it => this with { Profile = it.Profile },
+            MemberCreated created => this with { Profile = created.Profile },
+            MemberChanged changed => this with { Profile = changed.Profile },
             _ => this,
         };
 }

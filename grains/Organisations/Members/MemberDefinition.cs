@@ -42,48 +42,54 @@ internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEven
             new MemberChanged(MemberProfileFields.All.KeepOmitted(erased.Now.Profile!, stored: null)),
         ];
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Member, MemberEvent> it) => [new(it.Id)];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Member, MemberEvent> applied) => [new(applied.Id)];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Member, MemberEvent> it) =>
+    public ImmutableArray<Statement> Rows(AppliedEvent<Member, MemberEvent> applied) =>
         [
-            .. it.Change is MemberCreated ? [Organisations.Take(it.Id, "member")] : ImmutableArray<Statement>.Empty,
-            .. it.Before.Profile?.OrganisationNumber != it.After.Profile!.OrganisationNumber ? Number(it) : [],
+            .. applied.Change is MemberCreated
+                ? [Organisations.Take(applied.Id, "member")]
+                : ImmutableArray<Statement>.Empty,
+            .. applied.Before.Profile?.OrganisationNumber != applied.After.Profile!.OrganisationNumber
+                ? Number(applied)
+                : [],
             Statement.Of(
                 $"""
                 INSERT INTO member_row (id, version, kind, profile, name_key)
-                VALUES ({it.Id}, {it.Version}, {it.After.Profile.Kind}, {JournalJson.Write(it.After.Profile)},
-                  {NetworkNames.KeyOf(it.After.Profile.Name)})
+                VALUES ({applied.Id}, {applied.Version}, {applied.After.Profile.Kind}, {JournalJson.Write(
+                    applied.After.Profile
+                )},
+                  {NetworkNames.KeyOf(applied.After.Profile.Name)})
                 ON CONFLICT (id) DO UPDATE SET version = excluded.version, kind = excluded.kind, profile = excluded.profile,
                   name_key = excluded.name_key
                 """
             ),
-            .. it.Before.Profile is { Kind: var kind } && kind != it.After.Profile.Kind
-                ? NetworkCounts.IsOfKind(it.Id, kind, it.After.Profile.Kind)
+            .. applied.Before.Profile is { Kind: var kind } && kind != applied.After.Profile.Kind
+                ? NetworkCounts.IsOfKind(applied.Id, kind, applied.After.Profile.Kind)
                 : [],
-            .. Logos.Rows(Name, it.Id, it.Before.Profile?.Logo, it.After.Profile?.Logo),
-            .. it.Change is MemberRedacted
+            .. Logos.Rows(Name, applied.Id, applied.Before.Profile?.Logo, applied.After.Profile?.Logo),
+            .. applied.Change is MemberRedacted
                 ? ImmutableArray<Statement>.Empty
                 :
                 [
                     PublicChanges.Of(
-                        it.Change is MemberCreated ? "member.created" : "member.changed",
+                        applied.Change is MemberCreated ? "member.created" : "member.changed",
                         Name,
-                        it.Id,
-                        it.Version,
-                        it.At
+                        applied.Id,
+                        applied.Version,
+                        applied.At
                     ),
                 ],
         ];
 
-    private static IEnumerable<Statement> Number(AppliedEvent<Member, MemberEvent> it) =>
+    private static IEnumerable<Statement> Number(AppliedEvent<Member, MemberEvent> applied) =>
         [
-            Statement.Of($"DELETE FROM organisation_number WHERE organisation = {it.Id}"),
-            .. it.After.Profile!.OrganisationNumber is not { } number
+            Statement.Of($"DELETE FROM organisation_number WHERE organisation = {applied.Id}"),
+            .. applied.After.Profile!.OrganisationNumber is not { } number
                 ? ImmutableArray<Statement>.Empty
                 :
                 [
                     Statement.Of(
-                        $"INSERT INTO organisation_number (number, organisation) VALUES ({number}, {it.Id}) ON CONFLICT (number) DO NOTHING",
+                        $"INSERT INTO organisation_number (number, organisation) VALUES ({number}, {applied.Id}) ON CONFLICT (number) DO NOTHING",
                         "member.number_taken"
                     ),
                 ],

@@ -60,7 +60,7 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
     }
 
     public async Task<Outcome<MemberView>> Get(CancellationToken cancellation) =>
-        await Current(cancellation) is { } it ? View(it) : MemberRefusals.NotFound;
+        await Current(cancellation) is { } current ? View(current) : MemberRefusals.NotFound;
 
     protected override void WhenRecorded(AppendExtras extras)
     {

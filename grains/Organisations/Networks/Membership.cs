@@ -150,39 +150,39 @@ internal sealed record Membership
     public Membership With(MembershipEvent change) =>
         change switch
         {
-            MemberInvited it => this with
+            MemberInvited invited => this with
             {
                 State = MembershipState.Invited,
-                Role = it.Role,
+                Role = invited.Role,
                 Since = null,
                 Until = null,
             },
-            MemberApplied it => this with
+            MemberApplied applied => this with
             {
                 State = MembershipState.Applied,
-                Role = it.Role,
+                Role = applied.Role,
                 Since = null,
                 Until = null,
             },
-            MembershipAgreed it => this with
+            MembershipAgreed agreed => this with
             {
                 State = MembershipState.Active,
-                Since = it.Since,
-                Periods = Periods.Add(new(it.Since, null)),
+                Since = agreed.Since,
+                Periods = Periods.Add(new(agreed.Since, null)),
                 TookPartAs = Role,
             },
-            MembershipRoleChanged it => this with
+            MembershipRoleChanged changed => this with
             {
-                Role = it.Role,
-                TookPartAs = State == MembershipState.Active ? it.Role : TookPartAs,
+                Role = changed.Role,
+                TookPartAs = State == MembershipState.Active ? changed.Role : TookPartAs,
             },
-            MemberLeft it when State == MembershipState.Active => this with
+            MemberLeft left when State == MembershipState.Active => this with
             {
                 State = MembershipState.Left,
-                Until = it.Until,
-                Periods = Periods.SetItem(Periods.Length - 1, Periods[^1] with { Until = it.Until }),
+                Until = left.Until,
+                Periods = Periods.SetItem(Periods.Length - 1, Periods[^1] with { Until = left.Until }),
             },
-            MemberLeft it => this with { State = MembershipState.Left, Until = it.Until },
+            MemberLeft left => this with { State = MembershipState.Left, Until = left.Until },
             _ => this,
         };
 

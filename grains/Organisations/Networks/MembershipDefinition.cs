@@ -24,38 +24,39 @@ internal sealed class MembershipDefinition : IAggregateDefinition<Membership, Me
         var (network, member) = Parts(id);
         return change switch
         {
-            MemberInvited it => $"invited {member} into the network {network} as {it.Role}",
-            MemberApplied it => $"applied for {member} to join the network {network} as {it.Role}",
-            MembershipAgreed it =>
-                $"accepted the membership of {member} in the network {network} from {it.Since:yyyy-MM-dd} on",
-            MembershipRoleChanged it => $"changed the role of {member} in the network {network} to {it.Role}",
-            MemberLeft it => $"ended the membership of {member} in the network {network} with {it.Until:yyyy-MM-dd}",
+            MemberInvited invited => $"invited {member} into the network {network} as {invited.Role}",
+            MemberApplied applied => $"applied for {member} to join the network {network} as {applied.Role}",
+            MembershipAgreed agreed =>
+                $"accepted the membership of {member} in the network {network} from {agreed.Since:yyyy-MM-dd} on",
+            MembershipRoleChanged changed => $"changed the role of {member} in the network {network} to {changed.Role}",
+            MemberLeft left =>
+                $"ended the membership of {member} in the network {network} with {left.Until:yyyy-MM-dd}",
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
     }
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Membership, MembershipEvent> it) =>
-        [new(Parts(it.Id).Member)];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Membership, MembershipEvent> applied) =>
+        [new(Parts(applied.Id).Member)];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Membership, MembershipEvent> it)
+    public ImmutableArray<Statement> Rows(AppliedEvent<Membership, MembershipEvent> applied)
     {
-        var (network, member) = Parts(it.Id);
+        var (network, member) = Parts(applied.Id);
         return
         [
             Statement.Of(
                 $"""
                 INSERT INTO membership_row (network, member, version, role, state, took_part, membership)
-                VALUES ({network}, {member}, {it.Version}, {it.After.Role}, {it.After.State.Word()}, {it.After.TookPartAs
-                    is not null}, {JournalJson.Write(it.After)})
+                VALUES ({network}, {member}, {applied.Version}, {applied.After.Role}, {applied.After.State.Word()}, {applied.After.TookPartAs
+                    is not null}, {JournalJson.Write(applied.After)})
                 ON CONFLICT (network, member) DO UPDATE SET version = excluded.version, role = excluded.role, state = excluded.state,
                   took_part = excluded.took_part, membership = excluded.membership
                 """
             ),
-            .. it.Before.TookPartAs == it.After.TookPartAs
+            .. applied.Before.TookPartAs == applied.After.TookPartAs
                 ? []
-                : NetworkCounts.TakesPart(network, member, it.Before.TookPartAs, it.After.TookPartAs!),
-            .. Public(it.Change, it.Before.State) is { } type
-                ? [PublicChanges.Of(type, "membership", it.Id, it.Version, it.At)]
+                : NetworkCounts.TakesPart(network, member, applied.Before.TookPartAs, applied.After.TookPartAs!),
+            .. Public(applied.Change, applied.Before.State) is { } type
+                ? [PublicChanges.Of(type, "membership", applied.Id, applied.Version, applied.At)]
                 : ImmutableArray<Statement>.Empty,
         ];
     }

@@ -9,10 +9,10 @@ internal sealed class MembershipExport(HistoricalStates<Membership, MembershipEv
         memberships.Slice(
             range,
             it => it.TookPartAs is not null,
-            it =>
-                it.Id.Split('/') is [var network, var member]
-                    ? it.Then.ForOutsiders().View(new(network), new(member), it.Version)
-                    : throw new InvalidOperationException($"no membership is called {it.Id}"),
+            past =>
+                past.Id.Split('/') is [var network, var member]
+                    ? past.Then.ForOutsiders().View(new(network), new(member), past.Version)
+                    : throw new InvalidOperationException($"no membership is called {past.Id}"),
             cancellation
         );
 }

@@ -73,7 +73,7 @@ internal sealed record MembershipSync
         change switch
         {
             SyncBegun => this with { IsBegun = true },
-            SyncFinished it => this with { Results = it.Results },
+            SyncFinished finished => this with { Results = finished.Results },
             _ => this,
         };
 

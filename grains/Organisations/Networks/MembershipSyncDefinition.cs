@@ -23,10 +23,10 @@ internal sealed class MembershipSyncDefinition : IAggregateDefinition<Membership
         var network = id.Split('/')[0];
         return change switch
         {
-            SyncBegun it =>
-                $"began to bring the memberships of the network {network} in line with a list of {it.Entries}",
-            SyncFinished it =>
-                $"finished bringing the memberships of the network {network} in line with a list of {it.Results.Length}",
+            SyncBegun begun =>
+                $"began to bring the memberships of the network {network} in line with a list of {begun.Entries}",
+            SyncFinished finished =>
+                $"finished bringing the memberships of the network {network} in line with a list of {finished.Results.Length}",
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
     }

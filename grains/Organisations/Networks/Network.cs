@@ -68,8 +68,8 @@ internal sealed record Network
     public Network With(NetworkEvent change) =>
         change switch
         {
-            NetworkCreated it => this with { Profile = it.Profile, Founder = it.Founder },
-            NetworkChanged it => this with { Profile = it.Profile },
+            NetworkCreated created => this with { Profile = created.Profile, Founder = created.Founder },
+            NetworkChanged changed => this with { Profile = changed.Profile },
             _ => this,
         };
 

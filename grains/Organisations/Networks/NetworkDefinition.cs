@@ -47,35 +47,40 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
             new NetworkChanged(NetworkProfileFields.All.KeepOmitted(erased.Now.Profile!, stored: null)),
         ];
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Network, NetworkEvent> it) => [];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Network, NetworkEvent> applied) => [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Network, NetworkEvent> it) =>
+    public ImmutableArray<Statement> Rows(AppliedEvent<Network, NetworkEvent> applied) =>
         [
             Statement.Of(
                 $"""
                 INSERT INTO network_row (id, version, profile, name_key, kind)
-                VALUES ({it.Id}, {it.Version}, {JournalJson.Write(it.After.Profile!)}, {NetworkNames.KeyOf(
-                    it.After.Profile!.Name
+                VALUES ({applied.Id}, {applied.Version}, {JournalJson.Write(applied.After.Profile!)}, {NetworkNames.KeyOf(
+                    applied.After.Profile!.Name
                 )},
-                  {it.After.Profile!.Kind.Word()})
+                  {applied.After.Profile!.Kind.Word()})
                 ON CONFLICT (id) DO UPDATE SET version = excluded.version, profile = excluded.profile, name_key = excluded.name_key,
                   kind = excluded.kind
                 """
             ),
-            .. it.Change is NetworkRedacted
+            .. applied.Change is NetworkRedacted
                 ? ImmutableArray<Statement>.Empty
                 :
                 [
                     PublicChanges.Of(
-                        it.Change is NetworkCreated ? "network.created" : "network.changed",
+                        applied.Change is NetworkCreated ? "network.created" : "network.changed",
                         Name,
-                        it.Id,
-                        it.Version,
-                        it.At
+                        applied.Id,
+                        applied.Version,
+                        applied.At
                     ),
                 ],
-            .. Logos.Rows(Name, it.Id, it.Before.Profile?.Logo, it.After.Profile?.Logo),
-            .. SearchDocument.Rows($"network/n:{it.Id}", it.Id, Sheet(it.Id, it.Before), Sheet(it.Id, it.After)),
+            .. Logos.Rows(Name, applied.Id, applied.Before.Profile?.Logo, applied.After.Profile?.Logo),
+            .. SearchDocument.Rows(
+                $"network/n:{applied.Id}",
+                applied.Id,
+                Sheet(applied.Id, applied.Before),
+                Sheet(applied.Id, applied.After)
+            ),
         ];
 
     private static SearchDocument? Sheet(string id, Network of) =>

@@ -66,7 +66,7 @@ internal sealed class NetworkGrain(
     public Task<bool> Tell(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
 
     public async Task<Outcome<NetworkView>> Get(CancellationToken cancellation) =>
-        await Current(cancellation) is { } it ? View(it) : NetworkRefusals.NotFound;
+        await Current(cancellation) is { } current ? View(current) : NetworkRefusals.NotFound;
 
     private NetworkView View(Versioned<Network> of) => NetworkQueries.View(Id, of.Version, of.State.Profile!, clock);
 

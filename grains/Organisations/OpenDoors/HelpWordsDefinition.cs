@@ -24,7 +24,7 @@ internal sealed class HelpWordsDefinition : IAggregateDefinition<HelpWordList, H
 
     public string Act(string id, HelpWordsEvent change) => "wrote the help words";
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<HelpWordList, HelpWordsEvent> it) => [];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<HelpWordList, HelpWordsEvent> applied) => [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<HelpWordList, HelpWordsEvent> it) => [];
+    public ImmutableArray<Statement> Rows(AppliedEvent<HelpWordList, HelpWordsEvent> applied) => [];
 }

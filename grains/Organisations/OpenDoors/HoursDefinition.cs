@@ -34,23 +34,27 @@ internal sealed class HoursDefinition : IAggregateDefinition<OpeningHours, Hours
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<OpeningHours, HoursEvent> it) => [new(it.Id)];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<OpeningHours, HoursEvent> applied) => [new(applied.Id)];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<OpeningHours, HoursEvent> it) =>
+    public ImmutableArray<Statement> Rows(AppliedEvent<OpeningHours, HoursEvent> applied) =>
         [
             Statement.Of(
                 $"""
-                INSERT INTO opening_hours (centre, version, hours) VALUES ({it.Id}, {it.Version}, {JournalJson.Write(
-                    it.After.Hours
+                INSERT INTO opening_hours (centre, version, hours) VALUES ({applied.Id}, {applied.Version}, {JournalJson.Write(
+                    applied.After.Hours
                 )})
                 ON CONFLICT (centre) DO UPDATE SET version = excluded.version, hours = excluded.hours
                 """
             ),
             // The centre's contact details show the hours, so the centre has changed, although its own revision is the same.
-            PublicChanges.Of("hours.changed", "centre", it.Id, it.Version, it.At),
+            PublicChanges.Of("hours.changed", "centre", applied.Id, applied.Version, applied.At),
             Statement.Of(
-                $"UPDATE change SET revision = (SELECT version FROM centre_row WHERE id = {it.Id}) WHERE seq = {EventPosition.OfThisEvent}"
+                $"UPDATE change SET revision = (SELECT version FROM centre_row WHERE id = {applied.Id}) WHERE seq = {EventPosition.OfThisEvent}"
             ),
-            .. Deadlines.Of($"hours/o:{it.Id}", it.Before.Hours?.Week.ForgetsAt, it.After.Hours?.Week.ForgetsAt),
+            .. Deadlines.Of(
+                $"hours/o:{applied.Id}",
+                applied.Before.Hours?.Week.ForgetsAt,
+                applied.After.Hours?.Week.ForgetsAt
+            ),
         ];
 }

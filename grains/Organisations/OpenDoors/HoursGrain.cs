@@ -122,7 +122,7 @@ internal sealed class HoursGrain(
     }
 
     public async Task<Outcome<HoursView>> Get(CancellationToken cancellation) =>
-        await Current(cancellation) is { } it ? await View(it, cancellation) : HoursRefusals.NotFound;
+        await Current(cancellation) is { } current ? await View(current, cancellation) : HoursRefusals.NotFound;
 
     public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)
     {
@@ -186,8 +186,8 @@ internal sealed class HoursGrain(
     }
 
     private async Task<CentreHours?> Stored(CancellationToken cancellation) =>
-        await Current(cancellation) is { } it
-            ? await HoursTexts.Read(store, Journal.Stream, it.State.Hours!, cancellation)
+        await Current(cancellation) is { } current
+            ? await HoursTexts.Read(store, Journal.Stream, current.State.Hours!, cancellation)
             : null;
 
     /// <summary>Not from the centre's grain, which may be waiting for this one.</summary>

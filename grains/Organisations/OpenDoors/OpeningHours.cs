@@ -101,18 +101,18 @@ internal sealed record OpeningHours
     public OpeningHours With(HoursEvent change) =>
         change switch
         {
-            HoursWritten it => this with
+            HoursWritten written => this with
             {
-                Hours = it.Hours,
-                CentreVersion = Math.Max(CentreVersion, it.CentreVersion ?? 0),
+                Hours = written.Hours,
+                CentreVersion = Math.Max(CentreVersion, written.CentreVersion ?? 0),
             },
-            HoursFollowed it => this with
+            HoursFollowed followed => this with
             {
-                Hours = Hours!.Following(it.Changed),
-                CentreVersion = Math.Max(CentreVersion, it.Changed.CentreVersion),
+                Hours = Hours!.Following(followed.Changed),
+                CentreVersion = Math.Max(CentreVersion, followed.Changed.CentreVersion),
             },
-            HoursChecked it => this with { Hours = Hours! with { Checked = it.On } },
-            HoursTidied it => this with { Hours = Hours! with { Week = Hours.Week.KeptOn(it.On) } },
+            HoursChecked hoursChecked => this with { Hours = Hours! with { Checked = hoursChecked.On } },
+            HoursTidied tidied => this with { Hours = Hours! with { Week = Hours.Week.KeptOn(tidied.On) } },
             _ => this,
         };
 }

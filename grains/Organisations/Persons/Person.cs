@@ -284,27 +284,30 @@ internal sealed record Person
     public Person With(PersonEvent change) =>
         change switch
         {
-            PersonRegistered it => this with { IsRegistered = true, RegisteredFor = it.For },
+            PersonRegistered registered => this with { IsRegistered = true, RegisteredFor = registered.For },
             PersonErased => this with { IsErased = true, Authorities = [], Identities = [], SignInAddresses = [] },
-            IdentityLinked it => this with { Identities = [.. Identities, new(it.Issuer, it.At) { With = it.With }] },
-            IdentityUnlinked it => this with
+            IdentityLinked linked => this with
             {
-                Identities = [.. Identities.Where(identity => identity.Issuer != it.Issuer)],
+                Identities = [.. Identities, new(linked.Issuer, linked.At) { With = linked.With }],
             },
-            AuthorityGranted it => this with
+            IdentityUnlinked unlinked => this with
             {
-                Authorities = [.. Without(it.Organisation), new(it.Organisation, it.Role)],
+                Identities = [.. Identities.Where(identity => identity.Issuer != unlinked.Issuer)],
             },
-            AuthorityRevoked it => this with
+            AuthorityGranted granted => this with
             {
-                Authorities = [.. Without(it.Organisation)],
-                SignInAddresses = AddressesOutside(it.Organisation),
+                Authorities = [.. Without(granted.Organisation), new(granted.Organisation, granted.Role)],
             },
-            SignInAddressConfirmed it => this with
+            AuthorityRevoked revoked => this with
             {
-                SignInAddresses = AddressesOutside(it.Address.Organisation).Add(it.Address),
+                Authorities = [.. Without(revoked.Organisation)],
+                SignInAddresses = AddressesOutside(revoked.Organisation),
             },
-            SignInAddressRevoked it => this with { SignInAddresses = AddressesOutside(it.Organisation) },
+            SignInAddressConfirmed confirmed => this with
+            {
+                SignInAddresses = AddressesOutside(confirmed.Address.Organisation).Add(confirmed.Address),
+            },
+            SignInAddressRevoked revoked => this with { SignInAddresses = AddressesOutside(revoked.Organisation) },
             _ => this,
         };
 

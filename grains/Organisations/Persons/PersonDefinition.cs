@@ -23,20 +23,22 @@ internal sealed class PersonDefinition : IAggregateDefinition<Person, PersonEven
         {
             PersonRegistered { For: { } organisation } => $"registered the person {id} for {organisation}",
             PersonRegistered => $"registered the person {id}",
-            AuthorityGranted it => $"let the person {id} act for {it.Organisation} as {RoleName.Of(it.Role)}",
-            AuthorityRevoked it => $"ended the authority of the person {id} to act for {it.Organisation}",
-            IdentityLinked it => $"linked an identity of {it.Issuer} to the person {id}",
-            IdentityUnlinked it => $"removed an identity of {it.Issuer} from the person {id}",
-            SignInAddressConfirmed it =>
-                $"confirmed a sign-in address of the person {id} for {it.Address.Organisation}",
-            SignInAddressRevoked it => $"revoked the sign-in address of the person {id} for {it.Organisation}",
+            AuthorityGranted granted =>
+                $"let the person {id} act for {granted.Organisation} as {RoleName.Of(granted.Role)}",
+            AuthorityRevoked revoked => $"ended the authority of the person {id} to act for {revoked.Organisation}",
+            IdentityLinked linked => $"linked an identity of {linked.Issuer} to the person {id}",
+            IdentityUnlinked unlinked => $"removed an identity of {unlinked.Issuer} from the person {id}",
+            SignInAddressConfirmed confirmed =>
+                $"confirmed a sign-in address of the person {id} for {confirmed.Address.Organisation}",
+            SignInAddressRevoked revoked =>
+                $"revoked the sign-in address of the person {id} for {revoked.Organisation}",
             PersonCorrected => $"corrected the name or e-mail address of the person {id}",
             PersonErased => $"erased the personal data of the person {id}",
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Person, PersonEvent> it) =>
-        it.Change switch
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Person, PersonEvent> applied) =>
+        applied.Change switch
         {
             PersonRegistered { For: { } organisation } => [organisation],
             AuthorityGranted granted => [granted.Organisation],
@@ -45,30 +47,30 @@ internal sealed class PersonDefinition : IAggregateDefinition<Person, PersonEven
             SignInAddressRevoked revoked => [revoked.Organisation],
             IdentityLinked or IdentityUnlinked or PersonCorrected or PersonErased =>
             [
-                .. it.Before.Authorities.Select(authority => authority.Organisation),
+                .. applied.Before.Authorities.Select(authority => authority.Organisation),
             ],
             _ => [],
         };
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Person, PersonEvent> it) =>
-        it.Change switch
+    public ImmutableArray<Statement> Rows(AppliedEvent<Person, PersonEvent> applied) =>
+        applied.Change switch
         {
             AuthorityGranted granted =>
             [
                 Statement.Of(
                     $"""
-                    INSERT INTO authority_row (organisation, person, role) VALUES ({granted.Organisation.Value}, {it.Id}, {RoleName.Of(
+                    INSERT INTO authority_row (organisation, person, role) VALUES ({granted.Organisation.Value}, {applied.Id}, {RoleName.Of(
                         granted.Role
                     )})
                     ON CONFLICT (organisation, person) DO UPDATE SET role = excluded.role
                     """
                 ),
             ],
-            PersonErased => [Statement.Of($"DELETE FROM authority_row WHERE person = {it.Id}")],
+            PersonErased => [Statement.Of($"DELETE FROM authority_row WHERE person = {applied.Id}")],
             AuthorityRevoked revoked =>
             [
                 Statement.Of(
-                    $"DELETE FROM authority_row WHERE organisation = {revoked.Organisation.Value} AND person = {it.Id}"
+                    $"DELETE FROM authority_row WHERE organisation = {revoked.Organisation.Value} AND person = {applied.Id}"
                 ),
             ],
             _ => [],

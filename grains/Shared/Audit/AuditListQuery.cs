@@ -35,12 +35,12 @@ internal sealed class AuditListQuery
                 $"journal s WHERE s.stream = {_where.Value(stream)}{UpTo(page, stream)}",
                 "version"
             ),
-            { Organisation: { } it } => (
-                $"audit_row s WHERE s.organisation = {_where.Value(it.Value)} AND {Between(after, before)}",
+            { Organisation: { } id } => (
+                $"audit_row s WHERE s.organisation = {_where.Value(id.Value)} AND {Between(after, before)}",
                 "position"
             ),
-            { Person: { } it } => (
-                $"journal s WHERE s.person = {_where.Value(it.Value)} AND {Between(after, before)}",
+            { Person: { } id } => (
+                $"journal s WHERE s.person = {_where.Value(id.Value)} AND {Between(after, before)}",
                 "position"
             ),
             { Type: { } it } => (

@@ -158,9 +158,9 @@ internal sealed class Diagnostics : IDisposable
         /// <summary>Records the result.</summary>
         public void Complete(AppendResult result)
         {
-            if (span is not null && result is AppendResult.Appended it)
+            if (span is not null && result is AppendResult.Appended appended)
             {
-                span.SetTag("network.position", it.Position);
+                span.SetTag("network.position", appended.Position);
             }
 
             _result = result switch

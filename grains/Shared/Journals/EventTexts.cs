@@ -108,10 +108,10 @@ internal sealed class EventTexts
     {
         switch (from)
         {
-            case JsonObject it:
+            case JsonObject json:
                 KeyValuePair<string, JsonNode?>[] taken =
                 [
-                    .. from part in it.ToArray()
+                    .. from part in json.ToArray()
                     let texts = _parts.Count == 0 ? this : _parts.GetValueOrDefault(part.Key)
                     where texts is not null
                     select KeyValuePair.Create(part.Key, texts.Take(part.Value)) into found
@@ -134,8 +134,8 @@ internal sealed class EventTexts
     {
         switch (texts)
         {
-            case JsonObject it:
-                foreach (var (name, text) in it)
+            case JsonObject json:
+                foreach (var (name, text) in json)
                 {
                     Put(into![name], text);
                 }

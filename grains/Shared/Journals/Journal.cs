@@ -233,9 +233,9 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
 
         return await appending switch
         {
-            AppendResult.Appended it => await Answer(after, it.Position, cancellation),
-            AppendResult.Repeated it => await Replay(command, it.First, extras, cancellation),
-            AppendResult.Broken it => CommonRefusals.ByRule(it.Rule),
+            AppendResult.Appended appended => await Answer(after, appended.Position, cancellation),
+            AppendResult.Repeated repeated => await Replay(command, repeated.First, extras, cancellation),
+            AppendResult.Broken broken => CommonRefusals.ByRule(broken.Rule),
             _ => null,
         };
     }
@@ -425,9 +425,9 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             state =
                 isMore && limit == ShortestWithSnapshot && await _snapshots.Read() is { } saved
                     ? saved
-                    : page.Aggregate(state, (it, recorded) =>
+                    : page.Aggregate(state, (current, recorded) =>
                         new(
-                            _definition.With(it.State, EventJson<TEvent>.Read(recorded.Type, recorded.Payload)),
+                            _definition.With(current.State, EventJson<TEvent>.Read(recorded.Type, recorded.Payload)),
                             recorded.Version
                         )
                     );

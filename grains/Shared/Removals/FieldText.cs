@@ -44,11 +44,11 @@ internal sealed partial record FieldText(string Field, string Text)
     public static ImmutableArray<UpdateText> Without(string field, ImmutableArray<UpdateText> texts)
     {
         var emptied = texts
-            .Select(it =>
-                it with
+            .Select(text =>
+                text with
                 {
-                    Title = field == $"{Title},{it.Language}" ? ErasedTexts.Untitled : it.Title,
-                    Body = field == $"{Body},{it.Language}" ? "" : it.Body,
+                    Title = field == $"{Title},{text.Language}" ? ErasedTexts.Untitled : text.Title,
+                    Body = field == $"{Body},{text.Language}" ? "" : text.Body,
                 }
             )
             .ToImmutableArray();

@@ -39,11 +39,11 @@ internal sealed record SearchCriterion(
                 continue;
             }
 
-            foreach (var it in words)
+            foreach (var word in words)
             {
-                var parted = wanted.TakeLast(it.Parts).ToImmutableArray();
-                wanted.Count -= it.Parts;
-                wanted.Add(One(it, parts[i], parted));
+                var parted = wanted.TakeLast(word.Parts).ToImmutableArray();
+                wanted.Count -= word.Parts;
+                wanted.Add(One(word, parts[i], parted));
             }
         }
 
@@ -73,13 +73,13 @@ internal sealed record SearchCriterion(
                 .. Parts.IsEmpty ? [] : new[] { new Clause.All([.. Parts.Select(it => it.InAnyForm(where, form))]) },
             ]);
 
-    private static SearchCriterion One(FoundWord it, string text, ImmutableArray<SearchCriterion> parts)
+    private static SearchCriterion One(FoundWord word, string text, ImmutableArray<SearchCriterion> parts)
     {
         var isBeginning =
-            it.Word.Length >= ShortestBeginning
-            && it.Start + it.Length < text.Length
-            && text[it.Start + it.Length] == '*';
-        return new([it.Word], isBeginning ? [] : [.. WordForms.OfQuery(it.Word)], isBeginning, parts);
+            word.Word.Length >= ShortestBeginning
+            && word.Start + word.Length < text.Length
+            && text[word.Start + word.Length] == '*';
+        return new([word.Word], isBeginning ? [] : [.. WordForms.OfQuery(word.Word)], isBeginning, parts);
     }
 
     private bool IsStopWord => !IsBeginning && !Forms.IsEmpty && Words is [var word] && WordForms.IsStopWord(word);

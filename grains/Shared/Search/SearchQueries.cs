@@ -175,11 +175,12 @@ internal sealed class SearchQueries(
     )
     {
         var texts = row
-            .Texts.Select(it =>
-                it.Hash is null ? (it.Language, Title: it.Title!, Text: it.Text!)
-                : kept.TryGetValue((StreamOf(row), it.Hash), out var text)
-                    ? (it.Language, text.Title, Text: WrittenText.Plain(text.Text).Trim())
-                : (it.Language, Title: "", Text: "")
+            .Texts.Select(documentText =>
+                documentText.Hash is null
+                    ? (documentText.Language, Title: documentText.Title!, Text: documentText.Text!)
+                : kept.TryGetValue((StreamOf(row), documentText.Hash), out var text)
+                    ? (documentText.Language, text.Title, Text: WrittenText.Plain(text.Text).Trim())
+                : (documentText.Language, Title: "", Text: "")
             )
             .ToArray();
         var (shown, title, body) = texts is [var only]

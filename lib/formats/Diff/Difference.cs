@@ -14,12 +14,12 @@ internal static class Difference
     {
         var runs = ImmutableArray.CreateBuilder<DifferenceRun>();
         var at = 0;
-        foreach (var it in Between(before, after))
+        foreach (var replacement in Between(before, after))
         {
-            Add(RunKind.Kept, before[at..it.From]);
-            Add(RunKind.Removed, before[it.From..it.To]);
-            Add(RunKind.Added, it.Text);
-            at = it.To;
+            Add(RunKind.Kept, before[at..replacement.From]);
+            Add(RunKind.Removed, before[replacement.From..replacement.To]);
+            Add(RunKind.Added, replacement.Text);
+            at = replacement.To;
         }
 
         Add(RunKind.Kept, before[at..]);

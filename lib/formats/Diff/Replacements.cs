@@ -14,10 +14,10 @@ internal static class Replacements
     public static string Apply(string text, int from, int to, IEnumerable<Replacement> replacements)
     {
         StringBuilder result = new();
-        foreach (var it in replacements)
+        foreach (var replacement in replacements)
         {
-            result.Append(text, from, it.From - from).Append(it.Text);
-            from = it.To;
+            result.Append(text, from, replacement.From - from).Append(replacement.Text);
+            from = replacement.To;
         }
 
         return result.Append(text, from, to - from).ToString();

@@ -40,9 +40,9 @@ internal static class Digits
     public static string Of(string text, ReadOnlySpan<DigitGroup> groups)
     {
         var digits = "";
-        foreach (var it in groups)
+        foreach (var digitGroup in groups)
         {
-            digits += text[it.From..it.To];
+            digits += text[digitGroup.From..digitGroup.To];
         }
 
         return digits;
@@ -52,9 +52,9 @@ internal static class Digits
     public static string Shape(ReadOnlySpan<DigitGroup> groups)
     {
         List<int> lengths = [];
-        foreach (var it in groups)
+        foreach (var digitGroup in groups)
         {
-            lengths.Add(it.Length);
+            lengths.Add(digitGroup.Length);
         }
 
         return string.Join('-', lengths);
@@ -94,10 +94,10 @@ internal static class Digits
     private static bool IsGap(ReadOnlySpan<char> between)
     {
         var marks = 0;
-        foreach (var it in between)
+        foreach (var character in between)
         {
-            marks += Marks.Contains(it) ? 1 : 0;
-            if (!Blanks.Contains(it) && !Marks.Contains(it))
+            marks += Marks.Contains(character) ? 1 : 0;
+            if (!Blanks.Contains(character) && !Marks.Contains(character))
             {
                 return false;
             }

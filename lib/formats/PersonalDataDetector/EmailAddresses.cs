@@ -77,6 +77,6 @@ internal static class EmailAddresses
             : null;
     }
 
-    private static bool IsOfAName(char it) =>
-        char.IsLetterOrDigit(it) || it is '.' or '_' or '-' or '+' or '%' or '\'' or '&';
+    private static bool IsOfAName(char character) =>
+        char.IsLetterOrDigit(character) || character is '.' or '_' or '-' or '+' or '%' or '\'' or '&';
 }

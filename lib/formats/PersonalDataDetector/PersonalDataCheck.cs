@@ -21,17 +21,17 @@ internal static class PersonalDataCheck
     {
         var findings = ImmutableArray.CreateBuilder<Finding>();
         Dictionary<string, int> equals = new(StringComparer.Ordinal);
-        foreach (var (it, what) in Passages(text))
+        foreach (var (finding, what) in Passages(text))
         {
             var number = equals[what] = equals.GetValueOrDefault(what) + 1;
             findings.Add(
                 new(
                     IdOf($"{number.ToString(CultureInfo.InvariantCulture)}\n{what}", secret),
-                    it.Kind,
-                    it.From,
-                    it.To,
-                    text[it.From..it.To],
-                    it.Reason
+                    finding.Kind,
+                    finding.From,
+                    finding.To,
+                    text[finding.From..finding.To],
+                    finding.Reason
                 )
             );
         }
@@ -57,8 +57,8 @@ internal static class PersonalDataCheck
     public static string IdOf(string what, ReadOnlySpan<byte> secret) =>
         Convert.ToHexStringLower(HMACSHA256.HashData(secret, Encoding.UTF8.GetBytes(what)))[..32];
 
-    private static string What(string text, PossibleFinding it) =>
-        $"{it.Kind}\n{it.Known ?? Collapsed(text[it.From..it.To])}";
+    private static string What(string text, PossibleFinding finding) =>
+        $"{finding.Kind}\n{finding.Known ?? Collapsed(text[finding.From..finding.To])}";
 
     private static List<PossibleFinding> Suspicions(string text, bool isNews)
     {
@@ -91,9 +91,9 @@ internal static class PersonalDataCheck
 
         public Covered(Covered other) => _characters = new(other._characters);
 
-        public bool Touches(PossibleFinding it)
+        public bool Touches(PossibleFinding finding)
         {
-            for (var at = it.From; at < it.To; at++)
+            for (var at = finding.From; at < finding.To; at++)
             {
                 if (_characters[at])
                 {
@@ -105,14 +105,14 @@ internal static class PersonalDataCheck
         }
 
         /// <summary>Marks the passage, unless another finding overlaps it.</summary>
-        public bool Takes(PossibleFinding it)
+        public bool Takes(PossibleFinding finding)
         {
-            if (Touches(it))
+            if (Touches(finding))
             {
                 return false;
             }
 
-            for (var at = it.From; at < it.To; at++)
+            for (var at = finding.From; at < finding.To; at++)
             {
                 _characters[at] = true;
             }

@@ -8,8 +8,8 @@ internal static class OneLine
     /// <summary>True if the text is not blank and has no line breaks or control characters, including those of Unicode.</summary>
     public static bool Is(string text) =>
         !string.IsNullOrWhiteSpace(text)
-        && !text.Any(it =>
-            char.GetUnicodeCategory(it)
+        && !text.Any(character =>
+            char.GetUnicodeCategory(character)
                 is UnicodeCategory.Control
                     or UnicodeCategory.LineSeparator
                     or UnicodeCategory.ParagraphSeparator

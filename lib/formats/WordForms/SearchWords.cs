@@ -145,11 +145,11 @@ internal static class SearchWords
                 or UnicodeCategory.SpacingCombiningMark
                 or UnicodeCategory.EnclosingMark;
 
-    private static bool IsHyphen(char it) => it is '-' or '\u2010' or '\u2011';
+    private static bool IsHyphen(char character) => character is '-' or '\u2010' or '\u2011';
 
-    private static bool IsApostrophe(char it) => it is '\'' or '’' or 'ʼ';
+    private static bool IsApostrophe(char character) => character is '\'' or '’' or 'ʼ';
 
     /// <summary>True for soft hyphens and other invisible characters within a word.</summary>
-    private static bool IsInvisible(char it) =>
-        it is '\u00AD' or '\u200B' or '\u200C' or '\u200D' or '\u2060' or '\uFEFF';
+    private static bool IsInvisible(char character) =>
+        character is '\u00AD' or '\u200B' or '\u200C' or '\u200D' or '\u2060' or '\uFEFF';
 }

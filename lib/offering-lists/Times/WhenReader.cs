@@ -102,9 +102,9 @@ internal sealed partial class WhenReader(string text, DateOnly today)
         return !hasDays ? new(Unclear.NoDay)
             : parts.Exists(it => it.Times.Count == 0) ? new(Unclear.NoTime)
             : parts.Exists(it => it.Days.Count == 0) ? new(Unclear.NoDay)
-            : parts.Exists(it =>
-                it.Times.Distinct().Count() > 1
-                && (it.Days.Distinct().Count() > 1 || parts.Count(one => one.Times == it.Times) > 1)
+            : parts.Exists(part =>
+                part.Times.Distinct().Count() > 1
+                && (part.Days.Distinct().Count() > 1 || parts.Count(one => one.Times == part.Times) > 1)
             )
                 ? new(Unclear.WhichTimes)
             : parts.Exists(it => it.HasOverlap || (hasDayUntilNext && it.Days.Count == 2 && it.HasNight))

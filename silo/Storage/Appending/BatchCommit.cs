@@ -191,21 +191,23 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         return position;
     }
 
-    private void Add(int item, HashedEvent it, long position, IEnumerable<Statement> rows)
+    private void Add(int item, HashedEvent hashed, long position, IEnumerable<Statement> rows)
     {
-        var previous = known.TryGetValue((it.Stream, it.Version - 1), out var head) ? head.Hash : HashedEvent.Beginning;
-        var hash = it.Hash(key, previous);
+        var previous = known.TryGetValue((hashed.Stream, hashed.Version - 1), out var head)
+            ? head.Hash
+            : HashedEvent.Beginning;
+        var hash = hashed.Hash(key, previous);
         batch.Events.Add(
-            new(item, position, it, hash, previous, Follows: written.Contains((it.Stream, it.Version - 1)))
+            new(item, position, hashed, hash, previous, Follows: written.Contains((hashed.Stream, hashed.Version - 1)))
         );
         batch.Rows.AddRange(rows.Select(statement => BatchStatement.Of(item, statement, position)));
-        written.Add((it.Stream, it.Version));
-        tails[it.Stream] = known[(it.Stream, it.Version)] = new(
-            it.Stream,
-            it.Version,
+        written.Add((hashed.Stream, hashed.Version));
+        tails[hashed.Stream] = known[(hashed.Stream, hashed.Version)] = new(
+            hashed.Stream,
+            hashed.Version,
             position,
             hash,
-            new(it.Command ?? string.Empty, it.At)
+            new(hashed.Command ?? string.Empty, hashed.At)
         );
     }
 

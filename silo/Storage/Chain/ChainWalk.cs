@@ -36,21 +36,21 @@ internal sealed class ChainWalk(IDatabase database, JournalKey key)
         );
         long events = 0,
             streams = 0;
-        foreach (var (position, hash, it, lacks) in page)
+        foreach (var (position, hash, hashed, lacks) in page)
         {
-            if (it.Stream != last.Stream || last.Version == 0)
+            if (hashed.Stream != last.Stream || last.Version == 0)
             {
                 streams++;
-                last = new(it.Stream, 0, 0, HashedEvent.Beginning);
+                last = new(hashed.Stream, 0, 0, HashedEvent.Beginning);
             }
 
-            if ((Broken(last, position, hash, it) ?? (lacks ? "The event's texts are missing." : null)) is { } what)
+            if ((Broken(last, position, hash, hashed) ?? (lacks ? "The event's texts are missing." : null)) is { } what)
             {
-                return new(last, events, streams, [], new(position, it.Stream, it.Version, what), true);
+                return new(last, events, streams, [], new(position, hashed.Stream, hashed.Version, what), true);
             }
 
             events++;
-            last = new(it.Stream, it.Version, position, hash);
+            last = new(hashed.Stream, hashed.Version, position, hash);
         }
 
         return new(last, events, streams, [.. page.Select(it => it.Event.Payload)], null, page.Length < Page);
@@ -68,11 +68,11 @@ internal sealed class ChainWalk(IDatabase database, JournalKey key)
                 )
             ).FirstOrDefault();
 
-    private string? Broken(Link last, long position, byte[] hash, HashedEvent it)
+    private string? Broken(Link last, long position, byte[] hash, HashedEvent hashed)
     {
-        if (it.Version != last.Version + 1)
+        if (hashed.Version != last.Version + 1)
         {
-            return $"Version {last.Version + 1} is missing before version {it.Version}.";
+            return $"Version {last.Version + 1} is missing before version {hashed.Version}.";
         }
 
         if (position <= last.Position)
@@ -80,7 +80,7 @@ internal sealed class ChainWalk(IDatabase database, JournalKey key)
             return "The event has a lower position than its predecessor.";
         }
 
-        return hash.AsSpan().SequenceEqual(it.Hash(key.Bytes, last.Hash))
+        return hash.AsSpan().SequenceEqual(hashed.Hash(key.Bytes, last.Hash))
             ? null
             : "The event was changed after it was written.";
     }

@@ -51,10 +51,10 @@ internal sealed class JournalKeyReplacement(
         while (await Next(session, stream, version) is { IsEmpty: false } page)
         {
             List<Statement> changes = [];
-            foreach (var (position, it) in page)
+            foreach (var (position, hashed) in page)
             {
-                hash = it.Hash(key.Bytes, it.Stream == stream ? hash : HashedEvent.Beginning);
-                (stream, version) = (it.Stream, it.Version);
+                hash = hashed.Hash(key.Bytes, hashed.Stream == stream ? hash : HashedEvent.Beginning);
+                (stream, version) = (hashed.Stream, hashed.Version);
                 changes.Add(Statement.Of($"UPDATE journal SET hash = {hash} WHERE position = {position}"));
             }
 

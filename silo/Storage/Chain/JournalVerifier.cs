@@ -84,7 +84,7 @@ internal sealed partial class JournalVerifier(
             walk.Texts,
             from is { Part: Part.Chains, Name: { Length: > 0 } name } ? name : null,
             walk is { Break: null, At.Part: not Part.End } ? walk.At.ToString() : null,
-            walk.Break is { } it ? new(it.Stream, it.Version, it.Position, it.What) : null,
+            walk.Break is { } fault ? new(fault.Stream, fault.Version, fault.Position, fault.What) : null,
             walk.Left
         );
     }

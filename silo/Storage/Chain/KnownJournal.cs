@@ -55,7 +55,7 @@ internal sealed partial class KnownJournal(
     }
 
     /// <summary>Called after the commit of an event.</summary>
-    public void Remember(KnownEvent it) => newest = it;
+    public void Remember(KnownEvent known) => newest = known;
 
     /// <summary>Why nothing may be recorded on the database any more, as a sentence; null if the event log matches.</summary>
     public async Task<string?> Contradiction(CancellationToken cancellation) =>

@@ -83,10 +83,10 @@ internal sealed partial class RestoreErasures(
                     Erasure.Of
                 )
             ).ToDictionary(it => it with { Number = 0 }, it => it.Number);
-            foreach (var it in page.Where(it => known.GetValueOrDefault(it with { Number = 0 }) < it.Number))
+            foreach (var erasure in page.Where(it => known.GetValueOrDefault(it with { Number = 0 }) < it.Number))
             {
-                known[it with { Number = 0 }] = ++number;
-                await session.Execute([Remember(it with { Number = number })]);
+                known[erasure with { Number = 0 }] = ++number;
+                await session.Execute([Remember(erasure with { Number = number })]);
             }
 
             await session.Commit();
@@ -94,16 +94,17 @@ internal sealed partial class RestoreErasures(
         });
 
     /// <summary>Notes whether there is something to erase.</summary>
-    private static Statement Remember(Erasure it)
+    private static Statement Remember(Erasure erasure)
     {
-        var there = it.Kind switch
+        var there = erasure.Kind switch
         {
             Erasure.Registration => "registrant WHERE registration = @p3",
             Erasure.Person => "person WHERE name IS NOT NULL AND id = @p3",
             Erasure.Text or Erasure.Replaced => "content WHERE NOT redacted AND stream = @p2 AND hash = @p3",
             Erasure.Picture => "picture WHERE id = @p3",
             Erasure.File => "file WHERE id = @p3",
-            _ when Erasure.Notes.Contains(it.Kind) => $"registrant WHERE {it.Kind} IS NOT NULL AND registration = @p3",
+            _ when Erasure.Notes.Contains(erasure.Kind) =>
+                $"registrant WHERE {erasure.Kind} IS NOT NULL AND registration = @p3",
             _ => "installation WHERE FALSE",
         };
         return new(
@@ -111,7 +112,7 @@ internal sealed partial class RestoreErasures(
             INSERT INTO erasure (number, kind, owner, id, due) VALUES (@p0, @p1, @p2, @p3, EXISTS (SELECT 1 FROM {there}))
             ON CONFLICT (kind, owner, id) DO UPDATE SET number = excluded.number, due = excluded.due OR erasure.due
             """,
-            [it.Number, it.Kind, it.Owner, it.Id]
+            [erasure.Number, erasure.Kind, erasure.Owner, erasure.Id]
         );
     }
 
@@ -132,19 +133,19 @@ internal sealed partial class RestoreErasures(
             return due is [.., var last] ? last.Number : null;
         });
 
-    private static ImmutableArray<Statement> Erase(Erasure it) =>
-        it.Kind switch
+    private static ImmutableArray<Statement> Erase(Erasure erasure) =>
+        erasure.Kind switch
         {
-            Erasure.Registration => Registrants.Forget([new RegistrationId(it.Id)]),
+            Erasure.Registration => Registrants.Forget([new RegistrationId(erasure.Id)]),
             Erasure.Person =>
             [
-                Statement.Of($"UPDATE person SET name = NULL, email = NULL WHERE id = {it.Id}"),
-                Statement.Of($"DELETE FROM identity WHERE person = {it.Id}"),
-                Statement.Of($"DELETE FROM attention WHERE person = {it.Id}"),
-                SignInAddressRows.Forget(new(it.Id)),
-                UnsavedTextGrain.Forget(new(it.Id)),
-                .. Registrants.Forget(new PersonId(it.Id)),
-                .. KeyLabels.Forget(new(it.Id)),
+                Statement.Of($"UPDATE person SET name = NULL, email = NULL WHERE id = {erasure.Id}"),
+                Statement.Of($"DELETE FROM identity WHERE person = {erasure.Id}"),
+                Statement.Of($"DELETE FROM attention WHERE person = {erasure.Id}"),
+                SignInAddressRows.Forget(new(erasure.Id)),
+                UnsavedTextGrain.Forget(new(erasure.Id)),
+                .. Registrants.Forget(new PersonId(erasure.Id)),
+                .. KeyLabels.Forget(new(erasure.Id)),
             ],
             Erasure.Text =>
             [
@@ -157,16 +158,20 @@ internal sealed partial class RestoreErasures(
                     )} = c.hash)
                     ON CONFLICT (name) DO NOTHING
                     """,
-                    [ReadModelRebuild.Due, it.Owner, it.Id]
+                    [ReadModelRebuild.Due, erasure.Owner, erasure.Id]
                 ),
-                Statement.Of($"DELETE FROM grain_state WHERE name = {it.Owner.Split('/')[0]}"),
+                Statement.Of($"DELETE FROM grain_state WHERE name = {erasure.Owner.Split('/')[0]}"),
                 Statement.Of(
-                    $"UPDATE content SET title = '', summary = '', body = '', terms = '', redacted = TRUE WHERE stream = {it.Owner} AND hash = {it.Id}"
+                    $"UPDATE content SET title = '', summary = '', body = '', terms = '', redacted = TRUE WHERE stream = {erasure.Owner} AND hash = {erasure.Id}"
                 ),
-                UnsavedCopies.Delete(it.Owner),
+                UnsavedCopies.Delete(erasure.Owner),
             ],
-            Erasure.Replaced => [.. ErasedTexts.Delete(it.Owner, [it.Id]), UnsavedCopies.Delete(it.Owner)],
-            Erasure.Picture => StoredPictures.Erase(new PictureId(it.Id)),
+            Erasure.Replaced =>
+            [
+                .. ErasedTexts.Delete(erasure.Owner, [erasure.Id]),
+                UnsavedCopies.Delete(erasure.Owner),
+            ],
+            Erasure.Picture => StoredPictures.Erase(new PictureId(erasure.Id)),
             Erasure.File =>
             [
                 // The search has its words.
@@ -175,13 +180,13 @@ internal sealed partial class RestoreErasures(
                     INSERT INTO installation (name, value) SELECT @p0, '1' WHERE EXISTS (SELECT 1 FROM file_use WHERE file = @p1 AND shown)
                     ON CONFLICT (name) DO NOTHING
                     """,
-                    [ReadModelRebuild.Due, it.Id]
+                    [ReadModelRebuild.Due, erasure.Id]
                 ),
-                .. FileTables.Erase(new FileId(it.Id)),
+                .. FileTables.Erase(new FileId(erasure.Id)),
             ],
-            _ when Erasure.Notes.Contains(it.Kind) =>
+            _ when Erasure.Notes.Contains(erasure.Kind) =>
             [
-                new($"UPDATE registrant SET {it.Kind} = NULL WHERE registration = @p0", [it.Id]),
+                new($"UPDATE registrant SET {erasure.Kind} = NULL WHERE registration = @p0", [erasure.Id]),
             ],
             _ => [],
         };

@@ -34,25 +34,25 @@ internal sealed class PostgresRows
     {
         List<(BatchStatement? Alone, PostgresRows? Rows)> steps = [];
         Dictionary<string, PostgresRows> open = new(StringComparer.Ordinal);
-        foreach (var it in statements)
+        foreach (var statement in statements)
         {
-            var text = StatementText.Of(it.Statement.Sql);
+            var text = StatementText.Of(statement.Statement.Sql);
             if (text.Inserted is { } inserted)
             {
-                if (!open.TryGetValue(inserted.Table, out var rows) || !rows.TryAdd(it))
+                if (!open.TryGetValue(inserted.Table, out var rows) || !rows.TryAdd(statement))
                 {
-                    rows = new(inserted, it.Statement);
-                    rows.TryAdd(it);
+                    rows = new(inserted, statement.Statement);
+                    rows.TryAdd(statement);
                     open[inserted.Table] = rows;
                     steps.Add((null, rows));
                 }
             }
             else
             {
-                steps.Add((it, null));
+                steps.Add((statement, null));
                 foreach (var rows in open.Values.Where(rows => text.Concerns(rows.row.Table)))
                 {
-                    rows.Pass(text.Changed, it);
+                    rows.Pass(text.Changed, statement);
                 }
             }
         }
@@ -60,14 +60,16 @@ internal sealed class PostgresRows
         return steps.SelectMany(step => step.Rows?.Statements(columns) ?? [step.Alone!]);
     }
 
-    private bool TryAdd(BatchStatement it)
+    private bool TryAdd(BatchStatement statement)
     {
-        var values = it.Statement.Values;
+        var values = statement.Statement.Values;
         if (
             isClosed
-            || it.Statement.Sql != first.Sql
-            || it.Statement.Rule != first.Rule
-            || between.Any(change => change.Item == it.Item || Value(values, change.Column) as string == change.Value)
+            || statement.Statement.Sql != first.Sql
+            || statement.Statement.Rule != first.Rule
+            || between.Any(change =>
+                change.Item == statement.Item || Value(values, change.Column) as string == change.Value
+            )
         )
         {
             return false;
@@ -88,7 +90,7 @@ internal sealed class PostgresRows
             rounds.Add([]);
         }
 
-        rounds[round].Add(it);
+        rounds[round].Add(statement);
         return true;
     }
 
@@ -96,17 +98,17 @@ internal sealed class PostgresRows
     /// Notes a statement that follows the rows so far. A later row of another item may still move ahead of an update or delete that selects its rows by
     /// another value. If they violate a unique key that way, the batch fails, and its items are written one by one.
     /// </summary>
-    private void Pass(ChangedRows? changed, BatchStatement it)
+    private void Pass(ChangedRows? changed, BatchStatement statement)
     {
         var column = changed is null ? -1 : row.Columns.IndexOf(changed.Column);
         if (
             column >= 0
             && row.Values[column].Place is not null
             && (row.Key.IsEmpty || row.Key.Contains(column))
-            && it.Statement.Values[changed!.Value] is string value
+            && statement.Statement.Values[changed!.Value] is string value
         )
         {
-            between.Add((column, value, it.Item));
+            between.Add((column, value, statement.Item));
         }
         else
         {

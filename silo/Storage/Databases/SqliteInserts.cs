@@ -34,25 +34,25 @@ internal sealed class SqliteInserts : IInserts
     public IEnumerable<BatchStatement> Events(IReadOnlyList<EventRow> rows) =>
         rows.Select(row =>
         {
-            var it = row.It;
+            var hashed = row.It;
             object?[] values =
             [
                 row.Position,
-                it.Stream,
-                it.Version,
-                it.Type,
-                it.Payload,
-                it.Person,
-                it.Organisation,
-                it.Role,
-                it.Command,
-                it.At,
+                hashed.Stream,
+                hashed.Version,
+                hashed.Type,
+                hashed.Payload,
+                hashed.Person,
+                hashed.Organisation,
+                hashed.Role,
+                hashed.Command,
+                hashed.At,
                 row.Hash,
             ];
             return new BatchStatement(
                 row.Item,
                 Expectation.CurrentVersion,
-                it.Version == 1 ? new(First, [.. values]) : new(After, [.. values, row.Previous])
+                hashed.Version == 1 ? new(First, [.. values]) : new(After, [.. values, row.Previous])
             );
         });
 

@@ -68,21 +68,22 @@ internal static class LoadProgram
         }
     }
 
-    private static void Show(Progress it)
+    private static void Show(Progress progress)
     {
-        var isTenth = it.Done == it.Of || (it.Done > 0 && it.Done % Math.Max(1, it.Of / 10) == 0);
+        var isTenth =
+            progress.Done == progress.Of || (progress.Done > 0 && progress.Done % Math.Max(1, progress.Of / 10) == 0);
         lock (writing)
         {
             if (isTerminal)
             {
-                var filled = it.Of == 0 ? Width : (int)((long)Width * it.Done / it.Of);
+                var filled = progress.Of == 0 ? Width : (int)((long)Width * progress.Done / progress.Of);
                 Console.Error.Write(
-                    $"\r{it.What, -12} [{new string('#', filled)}{new string('.', Width - filled)}] {it.Done} of {it.Of}  {(it.Done == it.Of ? "\n" : "")}"
+                    $"\r{progress.What, -12} [{new string('#', filled)}{new string('.', Width - filled)}] {progress.Done} of {progress.Of}  {(progress.Done == progress.Of ? "\n" : "")}"
                 );
             }
             else if (isTenth)
             {
-                Console.Error.WriteLine($"{it.What} {it.Done} of {it.Of}");
+                Console.Error.WriteLine($"{progress.What} {progress.Done} of {progress.Of}");
             }
         }
     }

@@ -140,7 +140,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     /// <summary>A path of the table with the ids of this story.</summary>
     internal string PathOf(Asking who, string path) =>
         Placeholder()
-            .Replace(path, it => it.Groups[1].Value switch
+            .Replace(path, match => match.Groups[1].Value switch
                 {
                     "self" => who.Self,
                     "code" => who.Code!,

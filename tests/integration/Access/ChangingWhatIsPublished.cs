@@ -177,8 +177,8 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
     {
         var announcement = $"/v1/updates/{ActivityAnnouncement.IdFor(new(activity.Split('/')[^1]))}";
         await Waiting.Until(async () =>
-            (await gateway.Public.Get(announcement)) is { Status: 200 } it
-            && it.Json.GetProperty("texts")[0] is var text
+            (await gateway.Public.Get(announcement)) is { Status: 200 } reply
+            && reply.Json.GetProperty("texts")[0] is var text
             && text.GetProperty("title").GetString() == title
             && text.GetProperty("body").GetString()!.Contains(words, StringComparison.Ordinal)
         );

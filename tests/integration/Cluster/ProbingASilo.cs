@@ -99,7 +99,7 @@ public sealed class ProbingASilo : IDisposable
     }
 
     private static string[] Names(ProbeResult result) =>
-        result is ProbeResult.Responded it ? [it.Silo, .. it.Dead] : [];
+        result is ProbeResult.Responded responded ? [responded.Silo, .. responded.Dead] : [];
 
     /// <summary>Serves one connection, and returns what Orleans would have read of it.</summary>
     private async Task<string?> Serve(ProbeResult.Responded report)

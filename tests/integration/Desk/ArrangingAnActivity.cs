@@ -101,9 +101,9 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         await organiser.Open($"{path}/folk");
         Assert.Equal(["Eva"], organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent));
         await Waiting.Until(() =>
-            gateway.Post.Sent.Any(it =>
-                it.Address == "eva@senteret.example"
-                && it.Text.Contains($"/pamelding/{activity}/", StringComparison.Ordinal)
+            gateway.Post.Sent.Any(message =>
+                message.Address == "eva@senteret.example"
+                && message.Text.Contains($"/pamelding/{activity}/", StringComparison.Ordinal)
             )
         );
     }

@@ -203,9 +203,9 @@ public class ChangingTheSame(RunningGateway gateway)
         await Entry(other, second, ("navn-0", "Ring"));
 
         Assert.DoesNotContain(first, other.Text, StringComparison.Ordinal);
-        Assert.Contains(Forms(other), it =>
-            it.QuerySelector("[name=ord]")!.TextContent.Trim() == second
-            && it.QuerySelector("[name=navn-0]")!.GetAttribute("value") == "Ring"
+        Assert.Contains(Forms(other), element =>
+            element.QuerySelector("[name=ord]")!.TextContent.Trim() == second
+            && element.QuerySelector("[name=navn-0]")!.GetAttribute("value") == "Ring"
         );
     }
 

@@ -12,179 +12,179 @@ public class StandingBehindAnItem(RunningGateway gateway)
     [Fact]
     public async Task takes_the_name_from_new_content_until_the_centre_accepts_it()
     {
-        using var it = await Accepted();
-        await it.Writer.Press("Lagre endringen", ("tekst-nb", Opposite));
-        Assert.Contains("Si om dette bare er en retting", it.Writer.Text, StringComparison.Ordinal);
-        Assert.Equal(Opposite, it.Writer.Page.QuerySelector("textarea")!.TextContent.Trim());
+        using var joint = await Accepted();
+        await joint.Writer.Press("Lagre endringen", ("tekst-nb", Opposite));
+        Assert.Contains("Si om dette bare er en retting", joint.Writer.Text, StringComparison.Ordinal);
+        Assert.Equal(Opposite, joint.Writer.Page.QuerySelector("textarea")!.TextContent.Trim());
 
-        await it.Writer.Press("Lagre endringen", ("endring", "nytt"));
+        await joint.Writer.Press("Lagre endringen", ("endring", "nytt"));
 
-        Assert.Contains($"{it.Other} er spurt", it.Writer.Text, StringComparison.Ordinal);
-        Assert.Equal([it.Owner], await it.Names());
-        await it.Asked.Open($"/desk/{it.Other}");
-        Assert.Contains("Nytt innhold. Står dere bak det også?", it.Asked.Text, StringComparison.Ordinal);
-        await it.Asked.Follow("Et godt tilbud");
+        Assert.Contains($"{joint.Other} er spurt", joint.Writer.Text, StringComparison.Ordinal);
+        Assert.Equal([joint.Owner], await joint.Names());
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        Assert.Contains("Nytt innhold. Står dere bak det også?", joint.Asked.Text, StringComparison.Ordinal);
+        await joint.Asked.Follow("Et godt tilbud");
         Assert.Contains(
             "Ikke",
-            string.Concat(it.Asked.Page.QuerySelectorAll(".runs del").Select(run => run.TextContent)),
+            string.Concat(joint.Asked.Page.QuerySelectorAll(".runs del").Select(run => run.TextContent)),
             StringComparison.Ordinal
         );
-        await it.Asked.Press("Ja, vi står bak");
-        Assert.Equal([it.Owner, it.Other], await it.Names());
+        await joint.Asked.Press("Ja, vi står bak");
+        Assert.Equal([joint.Owner, joint.Other], await joint.Names());
     }
 
     [Fact]
     public async Task asks_nobody_after_a_correction_and_shows_all_changes_since_the_answer()
     {
-        using var it = await Accepted();
-        await it.Writer.Press(
+        using var joint = await Accepted();
+        await joint.Writer.Press(
             "Lagre endringen",
             ("tekst-nb", "Ikke kutt i gode brukerstyrte tilbud."),
             ("endring", "retting")
         );
-        await it.Writer.Press(
+        await joint.Writer.Press(
             "Lagre endringen",
             ("tekst-nb", "Ikke kutt i gode brukerstyrte tilbud, sier vi."),
             ("endring", "retting")
         );
-        Assert.Equal([it.Owner, it.Other], await it.Names());
+        Assert.Equal([joint.Owner, joint.Other], await joint.Names());
 
-        await it.Asked.Open($"/desk/{it.Other}");
-        Assert.Contains("Rettet sak med navnet deres", it.Asked.Text, StringComparison.Ordinal);
-        Assert.DoesNotContain("Ja, vi står bak", it.Asked.Text, StringComparison.Ordinal);
-        await it.Asked.Follow("Et godt tilbud");
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        Assert.Contains("Rettet sak med navnet deres", joint.Asked.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("Ja, vi står bak", joint.Asked.Text, StringComparison.Ordinal);
+        await joint.Asked.Follow("Et godt tilbud");
 
-        var added = string.Concat(it.Asked.Page.QuerySelectorAll(".runs ins").Select(run => run.TextContent));
+        var added = string.Concat(joint.Asked.Page.QuerySelectorAll(".runs ins").Select(run => run.TextContent));
         Assert.Contains("gode", added, StringComparison.Ordinal);
         Assert.Contains("sier vi", added, StringComparison.Ordinal);
-        await it.Asked.Press("Ta bort navnet vårt");
-        Assert.Contains("Navnet deres står ikke lenger på saken", it.Asked.Text, StringComparison.Ordinal);
-        Assert.Equal([it.Owner], await it.Names());
-        await it.Asked.Open($"/desk/{it.Other}");
-        Assert.Contains("Ingenting venter", it.Asked.Text, StringComparison.Ordinal);
+        await joint.Asked.Press("Ta bort navnet vårt");
+        Assert.Contains("Navnet deres står ikke lenger på saken", joint.Asked.Text, StringComparison.Ordinal);
+        Assert.Equal([joint.Owner], await joint.Names());
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        Assert.Contains("Ingenting venter", joint.Asked.Text, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task does_not_count_a_yes_to_the_text_before()
     {
-        using var it = await Written("Publiser");
-        await it.Asked.Open($"/desk/{it.Other}");
-        await it.Asked.Follow("Les og svar");
-        await it.Writer.Press("Lagre endringen", ("tekst-nb", Opposite));
+        using var joint = await Written("Publiser");
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        await joint.Asked.Follow("Les og svar");
+        await joint.Writer.Press("Lagre endringen", ("tekst-nb", Opposite));
 
-        await it.Asked.Press("Ja, vi står bak");
+        await joint.Asked.Press("Ja, vi står bak");
 
-        Assert.Contains("nytt innhold siden du åpnet den", it.Asked.Text, StringComparison.Ordinal);
-        Assert.Equal([it.Owner], await it.Names());
-        await it.Asked.Press("Ja, vi står bak");
-        Assert.Equal([it.Owner, it.Other], await it.Names());
+        Assert.Contains("nytt innhold siden du åpnet den", joint.Asked.Text, StringComparison.Ordinal);
+        Assert.Equal([joint.Owner], await joint.Names());
+        await joint.Asked.Press("Ja, vi står bak");
+        Assert.Equal([joint.Owner, joint.Other], await joint.Names());
     }
 
     [Fact]
     public async Task shows_what_was_changed_in_a_draft_after_the_answer()
     {
-        using var it = await Written("Lagre uten å publisere");
-        await it.Asked.Open($"/desk/{it.Other}");
-        await it.Asked.Follow("Les og svar");
-        await it.Asked.Press("Ja, vi står bak");
-        await it.Writer.Press("Publiser", ("tekst-nb", Opposite));
-        await it.Writer.Press("Publiser", ("endring", "nytt"));
+        using var joint = await Written("Lagre uten å publisere");
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        await joint.Asked.Follow("Les og svar");
+        await joint.Asked.Press("Ja, vi står bak");
+        await joint.Writer.Press("Publiser", ("tekst-nb", Opposite));
+        await joint.Writer.Press("Publiser", ("endring", "nytt"));
 
-        await it.Asked.Open($"/desk/{it.Other}");
-        await it.Asked.Follow("Et godt tilbud");
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        await joint.Asked.Follow("Et godt tilbud");
 
         Assert.Contains(
             "Ikke",
-            string.Concat(it.Asked.Page.QuerySelectorAll(".runs del").Select(run => run.TextContent)),
+            string.Concat(joint.Asked.Page.QuerySelectorAll(".runs del").Select(run => run.TextContent)),
             StringComparison.Ordinal
         );
-        Assert.Equal([it.Owner], await it.Names());
+        Assert.Equal([joint.Owner], await joint.Names());
     }
 
     [Fact]
     public async Task brings_an_answer_in_words_to_the_author_until_it_is_read()
     {
         const string words = "Ikke før dere nevner de pårørende.";
-        using var it = await Written("Lagre uten å publisere");
-        Assert.Contains($"Lagret. {it.Other} er spurt", it.Writer.Text, StringComparison.Ordinal);
-        await it.Asked.Open($"/desk/{it.Other}");
-        await it.Asked.Follow("Et godt tilbud");
-        await it.Asked.Press("Nei", ("ord", words));
+        using var joint = await Written("Lagre uten å publisere");
+        Assert.Contains($"Lagret. {joint.Other} er spurt", joint.Writer.Text, StringComparison.Ordinal);
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        await joint.Asked.Follow("Et godt tilbud");
+        await joint.Asked.Press("Nei", ("ord", words));
 
-        await it.Writer.Open($"/desk/{it.Owner}");
-        Assert.Contains(words, it.Writer.Page.QuerySelector(".notices")!.TextContent, StringComparison.Ordinal);
-        await it.Writer.Press("Greit");
-        Assert.DoesNotContain(words, it.Writer.Text, StringComparison.Ordinal);
-        await it.Writer.Open(it.Item);
-        Assert.Contains(words, it.Writer.Text, StringComparison.Ordinal);
+        await joint.Writer.Open($"/desk/{joint.Owner}");
+        Assert.Contains(words, joint.Writer.Page.QuerySelector(".notices")!.TextContent, StringComparison.Ordinal);
+        await joint.Writer.Press("Greit");
+        Assert.DoesNotContain(words, joint.Writer.Text, StringComparison.Ordinal);
+        await joint.Writer.Open(joint.Item);
+        Assert.Contains(words, joint.Writer.Text, StringComparison.Ordinal);
 
-        await it.Asked.Press("Slett det som er skrevet");
-        Assert.DoesNotContain(words, it.Asked.Text, StringComparison.Ordinal);
-        await it.Writer.Open(it.Item);
-        Assert.DoesNotContain(words, it.Writer.Text, StringComparison.Ordinal);
-        Assert.Contains("sa nei", it.Writer.Text, StringComparison.Ordinal);
+        await joint.Asked.Press("Slett det som er skrevet");
+        Assert.DoesNotContain(words, joint.Asked.Text, StringComparison.Ordinal);
+        await joint.Writer.Open(joint.Item);
+        Assert.DoesNotContain(words, joint.Writer.Text, StringComparison.Ordinal);
+        Assert.Contains("sa nei", joint.Writer.Text, StringComparison.Ordinal);
     }
 
     [Theory, InlineData("Publiser", "allerede publisert"), InlineData("Lagre uten å publisere", "ikke publisert ennå")]
     public async Task an_invitation_has_the_publication_then_the_text_then_the_buttons(string button, string state)
     {
-        using var it = await Written(button);
-        await it.Asked.Open($"/desk/{it.Other}");
-        Assert.DoesNotContain("Ja, vi står bak", it.Asked.Text, StringComparison.Ordinal);
+        using var joint = await Written(button);
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        Assert.DoesNotContain("Ja, vi står bak", joint.Asked.Text, StringComparison.Ordinal);
 
-        await it.Asked.Follow("Les og svar");
+        await joint.Asked.Follow("Les og svar");
 
-        Assert.Matches($"(?s){state}.*{Same}.*Ja, vi står bak", it.Asked.Text);
+        Assert.Matches($"(?s){state}.*{Same}.*Ja, vi står bak", joint.Asked.Text);
     }
 
     [Fact]
     public async Task a_centre_that_said_no_can_be_asked_about_a_changed_text()
     {
-        using var it = await Written("Publiser");
-        await it.Asked.Open($"/desk/{it.Other}");
-        await it.Asked.Follow("Les og svar");
-        await it.Asked.Press("Nei", ("ord", "Nevn de pårørende."));
-        await it.Writer.Open(it.Item);
-        Assert.DoesNotContain("Spør igjen", it.Writer.Text, StringComparison.Ordinal);
-        var path = $"/v1/updates/{it.Item.Split('/')[^1]}";
-        var early = await gateway.Operator.Patch(path, new { askAgain = new[] { it.Other } }, ("If-Match", "*"));
+        using var joint = await Written("Publiser");
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        await joint.Asked.Follow("Les og svar");
+        await joint.Asked.Press("Nei", ("ord", "Nevn de pårørende."));
+        await joint.Writer.Open(joint.Item);
+        Assert.DoesNotContain("Spør igjen", joint.Writer.Text, StringComparison.Ordinal);
+        var path = $"/v1/updates/{joint.Item.Split('/')[^1]}";
+        var early = await gateway.Operator.Patch(path, new { askAgain = new[] { joint.Other } }, ("If-Match", "*"));
         early.IsProblem(409, "consent.cannot_ask_again");
 
-        await it.Writer.Press("Lagre endringen", ("tekst-nb", $"{Same} Husk de pårørende."));
-        await it.Writer.Press("Spør igjen");
+        await joint.Writer.Press("Lagre endringen", ("tekst-nb", $"{Same} Husk de pårørende."));
+        await joint.Writer.Press("Spør igjen");
 
-        Assert.Equal([it.Owner], await it.Names());
-        await it.Asked.Open($"/desk/{it.Other}");
-        await it.Asked.Follow("Les og svar");
-        await it.Asked.Press("Ja, vi står bak");
-        Assert.Equal([it.Owner, it.Other], await it.Names());
+        Assert.Equal([joint.Owner], await joint.Names());
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        await joint.Asked.Follow("Les og svar");
+        await joint.Asked.Press("Ja, vi står bak");
+        Assert.Equal([joint.Owner, joint.Other], await joint.Names());
     }
 
     [Fact]
     public async Task takes_back_a_question_to_the_wrong_centre()
     {
-        using var it = await Written("Lagre uten å publisere");
+        using var joint = await Written("Lagre uten å publisere");
 
-        await it.Writer.Press("Ta tilbake spørsmålet");
+        await joint.Writer.Press("Ta tilbake spørsmålet");
 
-        Assert.Contains("Spørsmålet er tatt tilbake", it.Writer.Text, StringComparison.Ordinal);
-        await it.Asked.Open($"/desk/{it.Other}");
-        Assert.Contains("Ingenting venter", it.Asked.Text, StringComparison.Ordinal);
+        Assert.Contains("Spørsmålet er tatt tilbake", joint.Writer.Text, StringComparison.Ordinal);
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        Assert.Contains("Ingenting venter", joint.Asked.Text, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task keeps_the_words_of_an_answer_that_comes_too_late()
     {
         const string words = "Ja, hvis dere tar bort siste setning.";
-        using var it = await Written("Lagre uten å publisere");
-        await it.Asked.Open($"/desk/{it.Other}");
-        await it.Asked.Follow("Et godt tilbud");
-        await it.Writer.Press("Ta tilbake spørsmålet");
+        using var joint = await Written("Lagre uten å publisere");
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        await joint.Asked.Follow("Et godt tilbud");
+        await joint.Writer.Press("Ta tilbake spørsmålet");
 
-        await it.Asked.Press("Nei", ("ord", words));
+        await joint.Asked.Press("Nei", ("ord", words));
 
-        await it.Asked.Open($"/desk/{it.Other}");
-        Assert.Contains(words, it.Asked.Text, StringComparison.Ordinal);
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        Assert.Contains(words, joint.Asked.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -205,12 +205,12 @@ public class StandingBehindAnItem(RunningGateway gateway)
     /// <summary>A published item that another centre stands behind.</summary>
     private async Task<Joint> Accepted()
     {
-        var it = await Written("Publiser");
-        await it.Asked.Open($"/desk/{it.Other}");
-        await it.Asked.Follow("Les og svar");
-        await it.Asked.Press("Ja, vi står bak");
-        await it.Writer.Open(it.Item);
-        return it;
+        var joint = await Written("Publiser");
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        await joint.Asked.Follow("Les og svar");
+        await joint.Asked.Press("Ja, vi står bak");
+        await joint.Writer.Open(joint.Item);
+        return joint;
     }
 
     /// <summary>An item that another centre is asked about.</summary>

@@ -132,8 +132,8 @@ internal static partial class Typist
         [
             .. form
                 .Elements.Where(it => !it.HasAttribute("disabled") && it.Closest("fieldset[disabled]") is null)
-                .Select(it =>
-                    it switch
+                .Select(element =>
+                    element switch
                     {
                         IHtmlTextAreaElement { IsHidden: false } text => (text.Name!, "textarea", text.Value),
                         IHtmlInputElement

@@ -32,9 +32,9 @@ public class BoundingWhatComesIn(RunningGateway gateway)
         {
             foreach (
                 var parameter in Parameters(operation)
-                    .Where(it =>
-                        it.GetProperty("in").GetString() == "query"
-                        && it.GetProperty("schema").TryGetProperty("maxLength", out var _)
+                    .Where(json =>
+                        json.GetProperty("in").GetString() == "query"
+                        && json.GetProperty("schema").TryGetProperty("maxLength", out var _)
                     )
             )
             {

@@ -39,9 +39,9 @@ public class DescribingTheApi(RunningGateway gateway)
 
     [Fact]
     public void gives_a_problem_for_every_status_that_says_no() =>
-        Assert.All(gateway.Description.Operations, it =>
+        Assert.All(gateway.Description.Operations, operation =>
             Assert.All(
-                gateway.Description.Responses(it).Where(response => response.Status[0] is '4' or '5'),
+                gateway.Description.Responses(operation).Where(response => response.Status[0] is '4' or '5'),
                 response =>
                     Assert.True(
                         response.Response.GetProperty("content").TryGetProperty("application/problem+json", out _)
@@ -124,10 +124,11 @@ public class DescribingTheApi(RunningGateway gateway)
             gateway.Description.Operations.Where(it =>
                 it.Method != "GET" && !it.Path.StartsWith("/websub", StringComparison.Ordinal)
             ),
-            it =>
+            operation =>
                 Assert.Superset(
                     new HashSet<string> { "Idempotency-Key", "If-Match" },
-                    it.Operation.GetProperty("parameters")
+                    operation
+                        .Operation.GetProperty("parameters")
                         .EnumerateArray()
                         .Select(parameter => parameter.GetProperty("name").GetString()!)
                         .ToHashSet()
@@ -199,10 +200,10 @@ public class DescribingTheApi(RunningGateway gateway)
     /// <summary>Generated clients send the first type, and some know only from it that the body is a file.</summary>
     [Fact]
     public void begins_the_types_of_an_uploaded_file_with_that_of_any_file() =>
-        Assert.All(gateway.Description.Operations.Where(it => it.Name is "uploadPicture" or "uploadFile"), it =>
+        Assert.All(gateway.Description.Operations.Where(it => it.Name is "uploadPicture" or "uploadFile"), operation =>
             Assert.Equal(
                 "application/octet-stream",
-                it.Operation.GetProperty("requestBody").GetProperty("content").EnumerateObject().First().Name
+                operation.Operation.GetProperty("requestBody").GetProperty("content").EnumerateObject().First().Name
             )
         );
 
@@ -265,10 +266,10 @@ public class DescribingTheApi(RunningGateway gateway)
         var schemas = gateway.Description.Document.GetProperty("components").GetProperty("schemas");
         JsonElement Member(string of, string name) =>
             schemas.GetProperty(of).GetProperty("properties").GetProperty(name);
-        static string[] Types(JsonElement it) =>
-            it.GetProperty("type") is { ValueKind: JsonValueKind.Array } several
+        static string[] Types(JsonElement json) =>
+            json.GetProperty("type") is { ValueKind: JsonValueKind.Array } several
                 ? [.. several.EnumerateArray().Select(type => type.GetString()!)]
-                : [it.GetProperty("type").GetString()!];
+                : [json.GetProperty("type").GetString()!];
 
         Assert.Equal(["null", "string"], Types(Member("KeyResponse", "person")).Order());
         Assert.Equal(["string"], Types(Member("UpdateResponse", "mergedInto")));

@@ -77,10 +77,10 @@ public class KeepingToTheLimits(RunningGateway gateway)
             .Operation.GetProperty("parameters")
             .EnumerateArray()
             .Where(it => it.TryGetProperty("in", out var place) && place.GetString() == "path")
-            .Aggregate(operation.Path, (path, it) =>
+            .Aggregate(operation.Path, (path, json) =>
                 path.Replace(
-                    $"{{{it.GetProperty("name").GetString()}}}",
-                    it.TryGetProperty("example", out var example) ? example.ToString() : "a",
+                    $"{{{json.GetProperty("name").GetString()}}}",
+                    json.TryGetProperty("example", out var example) ? example.ToString() : "a",
                     StringComparison.Ordinal
                 )
             );

@@ -192,11 +192,11 @@ public class WritingConditionally(RunningGateway gateway)
             refused
                 .Json.GetProperty("since")
                 .EnumerateArray()
-                .Select(it =>
+                .Select(json =>
                     (
-                        it.GetProperty("type").GetString(),
-                        it.GetProperty("organisation").GetString(),
-                        string.Join(' ', it.GetProperty("changed").EnumerateArray().Select(name => name.GetString()))
+                        json.GetProperty("type").GetString(),
+                        json.GetProperty("organisation").GetString(),
+                        string.Join(' ', json.GetProperty("changed").EnumerateArray().Select(name => name.GetString()))
                     )
                 )
         );

@@ -18,9 +18,9 @@ public class MakingANetwork(RunningGateway gateway) : IClassFixture<RunningGatew
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
             Load(
                 small,
-                it =>
+                progress =>
                 {
-                    if (it is { What: "updates", Done: 7 })
+                    if (progress is { What: "updates", Done: 7 })
                     {
                         stop.Cancel();
                     }
@@ -101,13 +101,14 @@ public class MakingANetwork(RunningGateway gateway) : IClassFixture<RunningGatew
         );
     }
 
-    private static (string?, int) Expected(Draft it) =>
+    private static (string?, int) Expected(Draft draft) =>
         (
-            it.IsWithdrawn ? "withdrawn"
-            : it.IsPublished ? "published"
-            : JsonSerializer.SerializeToElement(it.Body).GetProperty("inviteCentres").GetArrayLength() > 0 ? "inviting"
+            draft.IsWithdrawn ? "withdrawn"
+            : draft.IsPublished ? "published"
+            : JsonSerializer.SerializeToElement(draft.Body).GetProperty("inviteCentres").GetArrayLength() > 0
+                ? "inviting"
             : "draft",
-            it is { IsPublished: true, Revision: not null } ? 2 : 1
+            draft is { IsPublished: true, Revision: not null } ? 2 : 1
         );
 
     private static int NumberOf(JsonElement update)

@@ -60,8 +60,8 @@ public sealed class ArrangingInTheDemo
             (ActivityFormat.Physical, "Gardermoen", "250 deltok."),
             (before.Format, before.Profile.Place, before.Profile.Summary)
         );
-        Assert.Contains(await List(silo), it =>
-            it
+        Assert.Contains(await List(silo), activity =>
+            activity
                 is {
                     State: ActivityState.Reported,
                     Owner.Value: "sagatun",
@@ -122,8 +122,8 @@ public sealed class ArrangingInTheDemo
         );
     }
 
-    private static IEnumerable<string> Organisers(ActivityView it) =>
-        it.Organisers.Select(centre => centre.Id.Value).Order(StringComparer.Ordinal);
+    private static IEnumerable<string> Organisers(ActivityView activity) =>
+        activity.Organisers.Select(centre => centre.Id.Value).Order(StringComparer.Ordinal);
 
     private static async Task<IReadOnlyList<ActivityView>> List(SiloHost silo) =>
         await silo.Grains.ActivityQueries.List(Caller.Public, new(null, null, null, null, null, null), null, 100, none);

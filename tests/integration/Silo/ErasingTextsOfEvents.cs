@@ -246,8 +246,8 @@ public sealed class ErasingTextsOfEvents
         Assert.Equal(("centre/o:kbt", true), await Broken("texts are missing."));
 
         async Task<(string?, bool?)> Broken(string end) =>
-            (await verifier.Verify(none)).Break is { } it
-                ? (it.Stream, it.What.EndsWith(end, StringComparison.Ordinal))
+            (await verifier.Verify(none)).Break is { } fault
+                ? (fault.Stream, fault.What.EndsWith(end, StringComparison.Ordinal))
                 : (null, null);
 
         Task Run(string sql) =>

@@ -106,43 +106,43 @@ public sealed class FindingUpdates
 
     private static Caller Reader(OrganisationId of) => new(null, of, Role.Reader, [], null);
 
-    private static bool Sees(Caller by, UpdateView it, HashSet<OrganisationId> members) =>
-        (it.State == UpdateState.Published && it.Content.Audience == Audience.Public)
+    private static bool Sees(Caller by, UpdateView update, HashSet<OrganisationId> members) =>
+        (update.State == UpdateState.Published && update.Content.Audience == Audience.Public)
         || (
             by.Scopes is ["consents.write"]
-            && it.Centres.Any(centre =>
+            && update.Centres.Any(centre =>
                 centre.Consent != ConsentState.Owner && (by.IsOperator || centre.Id == by.Organisation)
             )
         )
-        || (by.Scopes.IsEmpty && SeesMore(by, it, members));
+        || (by.Scopes.IsEmpty && SeesMore(by, update, members));
 
-    private static bool SeesMore(Caller by, UpdateView it, HashSet<OrganisationId> members) =>
+    private static bool SeesMore(Caller by, UpdateView update, HashSet<OrganisationId> members) =>
         by.IsOperator
         || (
             by is { Role: >= Role.Reader, Organisation: { } organisation }
             && (
-                it.Centres.Any(centre => centre.Id == organisation)
+                update.Centres.Any(centre => centre.Id == organisation)
                 || (
-                    it.State == UpdateState.Published
+                    update.State == UpdateState.Published
                     && members.Contains(organisation)
-                    && it.Content.Networks.Contains(knutepunkt)
+                    && update.Content.Networks.Contains(knutepunkt)
                 )
             )
         );
 
-    private static bool Fits(UpdateFilter filter, UpdateView it) =>
-        (filter.Owner is null || it.Owner == filter.Owner)
+    private static bool Fits(UpdateFilter filter, UpdateView update) =>
+        (filter.Owner is null || update.Owner == filter.Owner)
         && (
             filter.Centre is null
-            || it.Centres.Any(centre =>
+            || update.Centres.Any(centre =>
                 centre.Id == filter.Centre && centre.Consent is ConsentState.Owner or ConsentState.Accepted
             )
         )
-        && (filter.Network is not { } network || it.Content.Networks.Contains(network))
-        && (filter.Topic is null || it.Content.Topics.Contains(filter.Topic))
-        && (filter.State is null || it.State == filter.State)
-        && (filter.From is null || (it.Published ?? it.Created) >= filter.From)
-        && (filter.To is null || (it.Published ?? it.Created) < filter.To);
+        && (filter.Network is not { } network || update.Content.Networks.Contains(network))
+        && (filter.Topic is null || update.Content.Topics.Contains(filter.Topic))
+        && (filter.State is null || update.State == filter.State)
+        && (filter.From is null || (update.Published ?? update.Created) >= filter.From)
+        && (filter.To is null || (update.Published ?? update.Created) < filter.To);
 
     private static async Task<ImmutableArray<UpdateView>> List(SiloHost silo, Caller by, UpdateFilter filter)
     {

@@ -80,8 +80,8 @@ public sealed class LookingAtTheWall
     }
 
     private static (string? Newest, int? Days, string Name) Of(Wall wall, OrganisationId centre) =>
-        wall.Centres.Single(it => it.Id == centre) is var it
-            ? (it.Newest?.Update.Value, it.SilentDays, it.Name)
+        wall.Centres.Single(it => it.Id == centre) is var wallCentre
+            ? (wallCentre.Newest?.Update.Value, wallCentre.SilentDays, wallCentre.Name)
             : default;
 
     private static Task<Wall> Wall(SiloHost silo) => silo.Grains.FeedQueries.Wall(none);

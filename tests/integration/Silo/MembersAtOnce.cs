@@ -110,14 +110,14 @@ public sealed class MembersAtOnce
     )
     {
         var (network, organisation) = (false, false);
-        foreach (var it in events)
+        foreach (var change in events)
         {
             var (isOperator, isMember) = (
-                it.Role == "operator",
-                it.Organisation == member.Value && it.Role == "leader"
+                change.Role == "operator",
+                change.Organisation == member.Value && change.Role == "leader"
             );
-            var isOther = it.Organisation != member.Value && it.Role == "leader";
-            var isRight = it.Type switch
+            var isOther = change.Organisation != member.Value && change.Role == "leader";
+            var isRight = change.Type switch
             {
                 "membership.invited" => isOperator || isOther,
                 "membership.applied" => isOperator || isMember,
@@ -125,7 +125,7 @@ public sealed class MembersAtOnce
                 "membership.role_changed" => isOperator || isOther || (isMember && network && organisation),
                 _ => isOperator || isMember || isOther,
             };
-            (network, organisation) = it.Type switch
+            (network, organisation) = change.Type switch
             {
                 "membership.invited" => (true, false),
                 "membership.applied" => (false, true),
@@ -135,7 +135,7 @@ public sealed class MembersAtOnce
             };
             if (!isRight)
             {
-                yield return it;
+                yield return change;
             }
         }
     }

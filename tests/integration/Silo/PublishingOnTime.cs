@@ -51,8 +51,8 @@ public sealed class PublishingOnTime
         clock.Now = due;
         await using var second = await SiloHost.Start(database, with: clock.Set);
 
-        var it = (await second.Grains.Update(new("upd-ontime0003")).Get(Caller.Public, none)).Value!;
-        Assert.Equal((UpdateState.Published, null), (it.State, it.PublishAt));
+        var update = (await second.Grains.Update(new("upd-ontime0003")).Get(Caller.Public, none)).Value!;
+        Assert.Equal((UpdateState.Published, null), (update.State, update.PublishAt));
         Assert.Single((await second.Grains.Feed(FeedId.OfCentre(kbt)).Window(none)).Entries, entry =>
             entry.Update.Value == "upd-ontime0003"
         );

@@ -309,10 +309,10 @@ public class ReadingTheSite(RunningGateway gateway)
 
         if (
             page.QuerySelectorAll("a, button")
-                .FirstOrDefault(it =>
-                    string.IsNullOrWhiteSpace(it.TextContent)
-                    && !it.HasAttribute("aria-label")
-                    && it.QuerySelector("img[alt]") is null
+                .FirstOrDefault(element =>
+                    string.IsNullOrWhiteSpace(element.TextContent)
+                    && !element.HasAttribute("aria-label")
+                    && element.QuerySelector("img[alt]") is null
                 ) is
             { } mute
         )

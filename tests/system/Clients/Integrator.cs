@@ -25,17 +25,20 @@ internal sealed class Integrator : IAsyncDisposable
         var database = await Databases.Fresh(DatabaseKind.Sqlite);
 
         // The library that verifies webhooks refuses those whose time is not the system's.
-        Integrator it = new(database, await Server.On(database, Server.OnRealClock, "--demo-network", "--sandbox"));
+        Integrator integrator = new(
+            database,
+            await Server.On(database, Server.OnRealClock, "--demo-network", "--sandbox")
+        );
         foreach (var file in Directory.EnumerateFiles(Generators.Sources(language)))
         {
-            File.Copy(file, Path.Combine(it.Folder, Path.GetFileName(file)));
+            File.Copy(file, Path.Combine(integrator.Folder, Path.GetFileName(file)));
         }
 
         await File.WriteAllBytesAsync(
-            Path.Combine(it.Folder, "api.json"),
-            await it._server.Client.GetByteArrayAsync("/openapi/v1.json")
+            Path.Combine(integrator.Folder, "api.json"),
+            await integrator._server.Client.GetByteArrayAsync("/openapi/v1.json")
         );
-        return it;
+        return integrator;
     }
 
     /// <summary>Runs what was made with the address of the network and the operator's key, and gives the lines that it prints.</summary>

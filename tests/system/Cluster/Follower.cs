@@ -48,11 +48,11 @@ internal sealed class Follower(HttpClient client)
             .. page
                 .RootElement.GetProperty("items")
                 .EnumerateArray()
-                .Select(it => new Change(
-                    it.GetProperty("seq").GetInt64(),
-                    it.GetProperty("type").GetString()!,
-                    it.GetProperty("id").GetString()!,
-                    it.GetProperty("revision").GetInt32()
+                .Select(json => new Change(
+                    json.GetProperty("seq").GetInt64(),
+                    json.GetProperty("type").GetString()!,
+                    json.GetProperty("id").GetString()!,
+                    json.GetProperty("revision").GetInt32()
                 )),
         ];
         Seen.AddRange(changes);

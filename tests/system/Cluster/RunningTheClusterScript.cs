@@ -187,10 +187,10 @@ public sealed class RunningTheClusterScript : IDisposable
                 var text = await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync();
                 Assert.DoesNotContain("Password", text, StringComparison.OrdinalIgnoreCase);
                 var silos = JsonElement.Parse(text).GetProperty("silos").EnumerateArray().ToList();
-                Assert.All(silos, it =>
+                Assert.All(silos, json =>
                     Assert.True(
-                        it.GetProperty("version").GetString() is not null
-                            && it.GetProperty("started").GetString() is not null
+                        json.GetProperty("version").GetString() is not null
+                            && json.GetProperty("started").GetString() is not null
                     )
                 );
                 return silos.Select(it => it.GetProperty("state").GetString()).SequenceEqual(states);

@@ -93,9 +93,9 @@ public class WatchingOver
     {
         var series = Named(await told.Value);
 
-        Assert.All(Asked(series), it =>
-            Assert.All(it.Groups, label =>
-                Assert.Contains(label, it.Series.SelectMany(one => series[one.Name]).Concat(everywhere))
+        Assert.All(Asked(series), expression =>
+            Assert.All(expression.Groups, label =>
+                Assert.Contains(label, expression.Series.SelectMany(one => series[one.Name]).Concat(everywhere))
             )
         );
     }

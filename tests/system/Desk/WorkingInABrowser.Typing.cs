@@ -60,14 +60,14 @@ public partial class WorkingInABrowser
             await page.Context.ClearCookiesAsync();
             await Submit(page, form);
             await page.Context.AddCookiesAsync(
-                session.Select(it => new Cookie
+                session.Select(result => new Cookie
                 {
-                    Name = it.Name,
-                    Value = it.Value,
-                    Domain = it.Domain,
-                    Path = it.Path,
-                    Expires = it.Expires,
-                    HttpOnly = it.HttpOnly,
+                    Name = result.Name,
+                    Value = result.Value,
+                    Domain = result.Domain,
+                    Path = result.Path,
+                    Expires = result.Expires,
+                    HttpOnly = result.HttpOnly,
                 })
             );
             await Go(page, new Uri(new(address), "/desk/sagatun").AbsoluteUri);
@@ -104,14 +104,14 @@ public partial class WorkingInABrowser
         var held = await delivery.Task.WaitAsync(TimeSpan.FromSeconds(60));
         await page.RouteAsync(
             form,
-            async it =>
+            async route =>
             {
-                var withoutTheText = await it.FetchAsync();
+                var withoutTheText = await route.FetchAsync();
                 await page.RunAndWaitForRequestFinishedAsync(() => held.ContinueAsync());
 
                 // The old page must handle the response first, but cannot be asked while it navigates. Too short a wait hides the race; it cannot fail the test.
                 await Task.Delay(500);
-                await it.FulfillAsync(new() { Response = withoutTheText });
+                await route.FulfillAsync(new() { Response = withoutTheText });
             },
             new() { Times = 1 }
         );

@@ -51,13 +51,13 @@ public class Overloading
         var stormy = await Come(client, sustainable * 10, storm);
         var after = await SecondsUntilUsual(client, sustainable / 4, usual);
 
-        Assert.All(usual.Concat(stormy), it =>
+        Assert.All(usual.Concat(stormy), answer =>
             Assert.True(
-                it.Status
+                answer.Status
                     is HttpStatusCode.Created
                         or HttpStatusCode.ServiceUnavailable
                         or HttpStatusCode.TooManyRequests,
-                $"{it.Status}"
+                $"{answer.Status}"
             )
         );
         Assert.Contains(stormy, it => it.Status == HttpStatusCode.ServiceUnavailable);

@@ -31,22 +31,22 @@ public class ReadingFeedsInOtherPrograms(RunningGateway gateway)
             Assert.Equal(
                 Enumerable
                     .Reverse(updates)
-                    .Select(it =>
+                    .Select(reply =>
                         (
-                            Id + it.Text("id"),
-                            Title(it),
+                            Id + reply.Text("id"),
+                            Title(reply),
                             centre,
-                            it.Json.GetProperty("published").GetDateTimeOffset().ToUnixTimeSeconds()
+                            reply.Json.GetProperty("published").GetDateTimeOffset().ToUnixTimeSeconds()
                         )
                     ),
                 read.GetProperty("entries")
                     .EnumerateArray()
-                    .Select(it =>
+                    .Select(json =>
                         (
-                            Text(it, "id"),
-                            Text(it, "title"),
-                            it.GetProperty("authors")[0].GetString()!,
-                            Time(it.GetProperty("published"))
+                            Text(json, "id"),
+                            Text(json, "title"),
+                            json.GetProperty("authors")[0].GetString()!,
+                            Time(json.GetProperty("published"))
                         )
                     )
             );

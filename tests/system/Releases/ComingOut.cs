@@ -19,10 +19,10 @@ public class ComingOut
             Release.Current.IsOut,
             $"{Release.Current.Version} is out: raise <Version> in Directory.Build.props."
         );
-        Assert.All(Release.All, it =>
+        Assert.All(Release.All, release =>
             Assert.True(
-                it == Release.Current || (it.IsOut && Number(it) < Number(Release.Current)),
-                $"tests/Releases/{it.Version} is of no release before {Release.Current.Version}: write the commit that it was made of into its file \"commit\", or delete the folder."
+                release == Release.Current || (release.IsOut && Number(release) < Number(Release.Current)),
+                $"tests/Releases/{release.Version} is of no release before {Release.Current.Version}: write the commit that it was made of into its file \"commit\", or delete the folder."
             )
         );
     }

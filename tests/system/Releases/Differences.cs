@@ -13,10 +13,10 @@ internal static class Differences
     public static IEnumerable<string> Of(string where, JsonNode? golden, JsonNode? now, params string[] changing) =>
         (golden, now) switch
         {
-            (JsonObject was, JsonObject it) => was.Where(member => !changing.Contains(member.Key))
+            (JsonObject was, JsonObject json) => was.Where(member => !changing.Contains(member.Key))
                 .SelectMany(member =>
-                    it.ContainsKey(member.Key)
-                        ? Of($"{where}.{member.Key}", member.Value, it[member.Key], changing)
+                    json.ContainsKey(member.Key)
+                        ? Of($"{where}.{member.Key}", member.Value, json[member.Key], changing)
                         : [$"{where}.{member.Key} is gone"]
                 ),
             (JsonArray was, JsonArray it) when was.Count == it.Count => was.Zip(it)

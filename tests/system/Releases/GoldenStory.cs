@@ -362,8 +362,8 @@ internal sealed partial class GoldenStory(HttpClient by)
         );
         await Signing(reminds);
         soon.Prepared();
-        await Until($"/v1/audit?stream=consultation/{reminds.Split('/')[^1]}&limit=100", it =>
-            it.GetProperty("items")
+        await Until($"/v1/audit?stream=consultation/{reminds.Split('/')[^1]}&limit=100", json =>
+            json.GetProperty("items")
                 .EnumerateArray()
                 .Any(one => one.GetProperty("type").GetString() == "consultation.centres_reminded")
         );

@@ -53,15 +53,15 @@ internal sealed class Firefox : IAsyncDisposable
 
     public static async Task<Firefox> Start()
     {
-        Firefox it = new();
+        Firefox firefox = new();
         try
         {
-            await it.Connect();
-            return it;
+            await firefox.Connect();
+            return firefox;
         }
         catch
         {
-            await it.DisposeAsync(); // or the browser would stay
+            await firefox.DisposeAsync(); // or the browser would stay
             throw;
         }
     }

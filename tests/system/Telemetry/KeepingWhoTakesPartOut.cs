@@ -85,8 +85,8 @@ public class KeepingWhoTakesPartOut
         Assert.All([person, id, id["key-".Length..], registration], it =>
             Assert.DoesNotContain(it, collector.Text, StringComparison.Ordinal)
         );
-        Assert.All(collector.Instruments, it =>
-            Assert.DoesNotContain(it.Attributes, attribute =>
+        Assert.All(collector.Instruments, instrument =>
+            Assert.DoesNotContain(instrument.Attributes, attribute =>
                 attribute.Contains("person", StringComparison.Ordinal)
                 || attribute.Contains("registration", StringComparison.Ordinal)
             )

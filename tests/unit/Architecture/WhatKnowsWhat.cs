@@ -159,7 +159,7 @@ public class WhatKnowsWhat
 
     private sealed class InASignature
     {
-        public static SiloSettings? Of(SiloSettings? it) => it;
+        public static SiloSettings? Of(SiloSettings? settings) => settings;
     }
 
     private sealed class InABody

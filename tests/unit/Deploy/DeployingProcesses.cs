@@ -89,10 +89,10 @@ public partial class DeployingProcesses
 
     [Fact]
     public void leaves_them_the_time_to_stop_that_they_were_given() =>
-        Assert.All(Process.All(), it =>
+        Assert.All(Process.All(), process =>
             Assert.True(
-                it.Grace >= it.Stop + 5,
-                $"{it.Name} may take {it.Stop} seconds to stop and is killed after {it.Grace}."
+                process.Grace >= process.Stop + 5,
+                $"{process.Name} may take {process.Stop} seconds to stop and is killed after {process.Grace}."
             )
         );
 
@@ -193,10 +193,10 @@ public partial class DeployingProcesses
                 .GetProperty("matchLabels")
                 .Get("app")
         );
-        Assert.Contains(policies, it =>
-            it.GetProperty("spec").Get("podSelector") == "{}"
-            && it.GetProperty("spec").Get("egress") is null
-            && it.GetProperty("spec").Get("policyTypes") == "[\"Ingress\", \"Egress\"]"
+        Assert.Contains(policies, json =>
+            json.GetProperty("spec").Get("podSelector") == "{}"
+            && json.GetProperty("spec").Get("egress") is null
+            && json.GetProperty("spec").Get("policyTypes") == "[\"Ingress\", \"Egress\"]"
         );
     }
 

@@ -47,11 +47,11 @@ internal sealed class Checker(World world)
         world.Log?.Invoke(
             $"commit {request.Stream} v{request.Expected}+{events.Length} {string.Join(' ', events.Select(it => it.Type))} by {request.Command?.Id}"
         );
-        foreach (var it in events)
+        foreach (var change in events)
         {
-            if (it.Position != ++_position)
+            if (change.Position != ++_position)
             {
-                Fail($"position {it.Position} where {_position} was next");
+                Fail($"position {change.Position} where {_position} was next");
             }
         }
 
@@ -80,39 +80,41 @@ internal sealed class Checker(World world)
         }
 
         var states = States(id);
-        var it = answer.Of!;
+        var current = answer.Of!;
         if (
             world.Database.Find(command.Id) is not { } recorded
-            || (recorded.Stream, recorded.Version) != ($"update/u:{id}", it.Version)
+            || (recorded.Stream, recorded.Version) != ($"update/u:{id}", current.Version)
         )
         {
-            Fail($"{command.Id} was acknowledged at v{it.Version} and is not recorded there");
+            Fail($"{command.Id} was acknowledged at v{current.Version} and is not recorded there");
         }
-        else if (it.Version >= states.Count || !Same(states[(int)it.Version], it.State))
+        else if (current.Version >= states.Count || !Same(states[(int)current.Version], current.State))
         {
-            Fail($"{command.Id} was answered with a state that v{it.Version} never had");
+            Fail($"{command.Id} was answered with a state that v{current.Version} never had");
         }
         else if (
             _first.TryGetValue(command.Id, out var first)
-            && (first.Of!.Version, first.Position) != (it.Version, answer.Position)
+            && (first.Of!.Version, first.Position) != (current.Version, answer.Position)
         )
         {
             Fail($"{command.Id} was answered '{first}' first and '{answer}' then");
         }
         else if (_feeds.Behind(id.Value, states[^1]).Select(feed => (FeedId?)feed).FirstOrDefault() is { } feed)
         {
-            Fail($"{command.Id} was answered at v{it.Version} while {feed} did not show what the update is");
+            Fail($"{command.Id} was answered at v{current.Version} while {feed} did not show what the update is");
         }
 
         _first.TryAdd(command.Id, answer);
-        _acknowledged[id] = Math.Max(Acknowledged(id), it.Version);
+        _acknowledged[id] = Math.Max(Acknowledged(id), current.Version);
     }
 
     /// <summary>Once everything has come to rest.</summary>
     public void AtRest(IEnumerable<UpdateId> updates)
     {
         var expected = updates
-            .SelectMany(id => States(id)[^1] is var it ? it.Feeds.Select(feed => $"{feed} {id} r{it.Revision}") : [])
+            .SelectMany(id =>
+                States(id)[^1] is var update ? update.Feeds.Select(feed => $"{feed} {id} r{update.Revision}") : []
+            )
             .Order(StringComparer.Ordinal);
         var shown = world
             .Database.Rows.Where(it => !it.Value.Gone)
@@ -149,14 +151,14 @@ internal sealed class Checker(World world)
             );
         }
 
-        foreach (var it in events)
+        foreach (var change in events)
         {
-            if (it.Version != states.Count)
+            if (change.Version != states.Count)
             {
-                Fail($"{request.Stream} has v{it.Version} after v{states.Count - 1}");
+                Fail($"{request.Stream} has v{change.Version} after v{states.Count - 1}");
             }
 
-            states.Add(states[^1].With(EventJson<UpdateEvent>.Read(it.Type, it.Payload)));
+            states.Add(states[^1].With(EventJson<UpdateEvent>.Read(change.Type, change.Payload)));
         }
     }
 
@@ -202,8 +204,8 @@ internal sealed class Checker(World world)
         && a.Comments.SequenceEqual(b.Comments)
         && WithoutLists(a) == WithoutLists(b);
 
-    private static Update WithoutLists(Update it) =>
-        it with
+    private static Update WithoutLists(Update update) =>
+        update with
         {
             Others = [],
             Unconfirmed = [],

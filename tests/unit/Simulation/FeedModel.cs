@@ -27,9 +27,9 @@ internal sealed class FeedModel
             var change = EventJson<FeedEvent>.Read(recorded.Type, recorded.Payload);
             var (update, source, revision) = change switch
             {
-                EntryJoined it => (it.Update, it.Source, it.Revision),
-                EntryChanged it => (it.Update, it.Source, it.Revision),
-                EntryLeft it => (it.Update, it.Source, 0),
+                EntryJoined joined => (joined.Update, joined.Source, joined.Revision),
+                EntryChanged changed => (changed.Update, changed.Source, changed.Revision),
+                EntryLeft left => (left.Update, left.Source, 0),
                 _ => throw new InvalidOperationException($"{change.GetType().Name} is new here"),
             };
             var known = _entries.GetValueOrDefault((feed, update.Value));

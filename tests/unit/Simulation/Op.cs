@@ -27,11 +27,11 @@ internal sealed record Op(string Name, Caller By, Func<Update, DateTimeOffset, D
         new(
             $"revise {string.Join(',', said.Topics)} {string.Join(',', said.Tags)} inviting {string.Join(',', invite ?? [])}",
             by,
-            (it, now) =>
-                it.Revise(
+            (update, now) =>
+                update.Revise(
                     by,
                     new(null, said.Topics, said.Tags, null, invite),
-                    it.Said with
+                    update.Said with
                     {
                         Topics = said.Topics,
                         Tags = said.Tags,

@@ -27,9 +27,9 @@ public class SeededBugs(ITestOutputHelper output)
         var before = Trials.AreLong ? 0 : begins.GetValueOrDefault(bug);
         while (tried < Most && (tried < atLeast || found.Count == 0))
         {
-            if (Trial.Run(before + ++tried, bug) is { Violation: not null } it)
+            if (Trial.Run(before + ++tried, bug) is { Violation: not null } trial)
             {
-                found.Add(it);
+                found.Add(trial);
             }
         }
 

@@ -40,7 +40,7 @@ internal sealed class Silo
 
     private async Task<UpdateActivation> Awake(UpdateId id)
     {
-        if (!_updates.TryGetValue(id, out var it))
+        if (!_updates.TryGetValue(id, out var activation))
         {
             Journal<Update, UpdateEvent> journal = new(
                 $"update/u:{id}",
@@ -49,13 +49,19 @@ internal sealed class Silo
                 new NoSnapshots(),
                 _services
             );
-            _updates[id] = it = new(id, journal.Load(CancellationToken.None), Wrapped(journal), Clock, _world.Bug);
+            _updates[id] = activation = new(
+                id,
+                journal.Load(CancellationToken.None),
+                Wrapped(journal),
+                Clock,
+                _world.Bug
+            );
         }
 
         try
         {
-            await it.Loading;
-            return it;
+            await activation.Loading;
+            return activation;
         }
         catch (StorageException)
         {

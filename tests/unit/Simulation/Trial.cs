@@ -32,9 +32,9 @@ internal sealed record Trial(int Seed, Bug Bug, int Commands, string? Violation,
                 .Range(0, random.Next(2, 8))
                 .Select(it => new Visitor(world, checker, story, $"{(char)('a' + it)}")),
         ];
-        foreach (var it in visitors)
+        foreach (var visitor in visitors)
         {
-            world.Outside.Do(() => _ = it.Visit());
+            world.Outside.Do(() => _ = visitor.Visit());
         }
 
         world.Turns.Run(

@@ -31,7 +31,7 @@ public class DescribingAnEvent
     [Fact]
     public void names_both_ways_to_take_part()
     {
-        var it = Read(
+        var json = Read(
             meeting with
             {
                 Place = "Salen",
@@ -41,24 +41,24 @@ public class DescribingAnEvent
         );
         Assert.Equal(
             ["Place", "VirtualLocation"],
-            it.GetProperty("location").EnumerateArray().Select(one => Text(one, "@type"))
+            json.GetProperty("location").EnumerateArray().Select(one => Text(one, "@type"))
         );
-        Assert.Equal("https://schema.org/MixedEventAttendanceMode", Text(it, "eventAttendanceMode"));
+        Assert.Equal("https://schema.org/MixedEventAttendanceMode", Text(json, "eventAttendanceMode"));
     }
 
     [Fact]
     public void leaves_out_what_is_unknown()
     {
-        var it = Read(meeting with { OnlineAt = "https://network.example/aktiviteter/1" });
-        Assert.False(it.TryGetProperty("description", out _));
-        Assert.Equal("VirtualLocation", Text(it.GetProperty("location"), "@type"));
+        var json = Read(meeting with { OnlineAt = "https://network.example/aktiviteter/1" });
+        Assert.False(json.TryGetProperty("description", out _));
+        Assert.Equal("VirtualLocation", Text(json.GetProperty("location"), "@type"));
     }
 
     [Fact]
     public void stays_within_its_element_of_the_page() =>
         Assert.DoesNotContain("<", meeting.Write(site), StringComparison.Ordinal);
 
-    private static JsonElement Read(EventData it) => JsonDocument.Parse(it.Write(site)).RootElement;
+    private static JsonElement Read(EventData data) => JsonDocument.Parse(data.Write(site)).RootElement;
 
     private static string? Text(JsonElement of, string name) => of.GetProperty(name).GetString();
 }

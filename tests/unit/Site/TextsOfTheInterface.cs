@@ -39,10 +39,10 @@ public class TextsOfTheInterface
         );
         Assert.DoesNotContain(
             DeskMessages.Tasks.Concat(DeskMessages.Done).Concat(DeskMessages.Refusals).Select(it => it.Value),
-            it =>
-                string.IsNullOrWhiteSpace(it.Bokmal)
-                || string.IsNullOrWhiteSpace(it.Nynorsk)
-                || string.IsNullOrWhiteSpace(it.English)
+            message =>
+                string.IsNullOrWhiteSpace(message.Bokmal)
+                || string.IsNullOrWhiteSpace(message.Nynorsk)
+                || string.IsNullOrWhiteSpace(message.English)
         );
     }
 

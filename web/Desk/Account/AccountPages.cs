@@ -52,12 +52,12 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
     ];
 
     /// <summary>Suggests the e-mail address from the person's registration until they choose one.</summary>
-    private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
-        var details = await Details(it, cancellation);
-        var mail = await grains.Attention.Mail(it.By, it.Organisation, cancellation);
-        var sessions = await grains.KeyQueries.Sessions(it.By, cancellation);
-        var signIn = await grains.SignInAddresses.Own(it.By, cancellation);
+        var details = await Details(request, cancellation);
+        var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
+        var sessions = await grains.KeyQueries.Sessions(request.By, cancellation);
+        var signIn = await grains.SignInAddresses.Own(request.By, cancellation);
         AccountModel model = new(
             details?.Name,
             sessions,
@@ -67,21 +67,25 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
             },
             signIn
         );
-        return await renderer.Desk<AccountPage>(it.At, model);
+        return await renderer.Desk<AccountPage>(request.At, model);
     }
 
-    private async Task<DeskResponse> ChooseMail(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> ChooseMail(DeskRequest request, CancellationToken cancellation)
     {
-        MailChoice choice = new(it.Choice("epostvalg", MailPace.Never), it.Email("epost"), it.At.Words.Language);
-        var chosen = await grains.Attention.ChooseMail(it.By, it.Organisation, choice, cancellation);
-        if (chosen.Succeeded && it.Button == ConfirmButton)
+        MailChoice choice = new(
+            request.Choice("epostvalg", MailPace.Never),
+            request.Email("epost"),
+            request.At.Words.Language
+        );
+        var chosen = await grains.Attention.ChooseMail(request.By, request.Organisation, choice, cancellation);
+        if (chosen.Succeeded && request.Button == ConfirmButton)
         {
-            return await ConfirmAddress(it, cancellation);
+            return await ConfirmAddress(request, cancellation);
         }
 
         return chosen.Succeeded
-            ? DeskResponse.To($"{it.At.Home}/meg", "lagret")
-            : await Show(it.With(chosen.Refusal), cancellation);
+            ? DeskResponse.To($"{request.At.Home}/meg", "lagret")
+            : await Show(request.With(chosen.Refusal), cancellation);
     }
 
     private async Task<DeskResponse> ConfirmAddress(DeskRequest request, CancellationToken cancellation)
@@ -97,39 +101,39 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
     }
 
     /// <summary>Starts the registration of a passkey.</summary>
-    private async Task<DeskResponse> AskForPasskey(DeskRequest it, CancellationToken cancellation) =>
+    private async Task<DeskResponse> AskForPasskey(DeskRequest request, CancellationToken cancellation) =>
         DeskResponse.Of(
             await passkeys.AskToMake(
-                it,
-                (await Details(it, cancellation))?.Name ?? it.At.Words.MayDo(it.By.Role),
+                request,
+                (await Details(request, cancellation))?.Name ?? request.At.Words.MayDo(request.By.Role),
                 cancellation
             )
         );
 
     /// <summary>Completes the registration of a passkey.</summary>
-    private async Task<DeskResponse> AddPasskey(DeskRequest it, CancellationToken cancellation) =>
-        await passkeys.Keep(it, cancellation) is null
-            ? await Show(it.With(it.At.Words.NoPasskey), cancellation)
-            : DeskResponse.To(SignInPages.Wanted(it) ?? $"{it.At.Home}/meg", "passnokkel");
+    private async Task<DeskResponse> AddPasskey(DeskRequest request, CancellationToken cancellation) =>
+        await passkeys.Keep(request, cancellation) is null
+            ? await Show(request.With(request.At.Words.NoPasskey), cancellation)
+            : DeskResponse.To(SignInPages.Wanted(request) ?? $"{request.At.Home}/meg", "passnokkel");
 
     /// <summary>Revokes another session or a passkey, e.g. of a lost telephone.</summary>
-    private async Task<DeskResponse> SignOutElsewhere(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> SignOutElsewhere(DeskRequest request, CancellationToken cancellation)
     {
-        var ended = KeyId.TryFrom(it.Text("enhet"), out var session)
-            ? await grains.ApiKey(session).Revoke(it.Command(), cancellation)
+        var ended = KeyId.TryFrom(request.Text("enhet"), out var session)
+            ? await grains.ApiKey(session).Revoke(request.Command(), cancellation)
             : null;
         return ended is { Succeeded: false, Refusal: var refusal }
-            ? await Show(it.With(refusal), cancellation)
-            : DeskResponse.To($"{it.At.Home}/meg", "lagret");
+            ? await Show(request.With(refusal), cancellation)
+            : DeskResponse.To($"{request.At.Home}/meg", "lagret");
     }
 
     /// <summary>
     /// The caller's name and e-mail address. A session cannot read a person who also acts for another organisation, but it sees the colleagues, as they all do.
     /// </summary>
-    private async Task<PersonDetails?> Details(DeskRequest it, CancellationToken cancellation) =>
-        it.By.Person is not { } person ? null
-        : await grains.Person(person).Get(it.By, cancellation) is { Succeeded: true } found ? found.Value.Details
-        : await grains.PersonQueries.Staff(it.By, it.Organisation, null, MostColleagues, cancellation)
+    private async Task<PersonDetails?> Details(DeskRequest request, CancellationToken cancellation) =>
+        request.By.Person is not { } person ? null
+        : await grains.Person(person).Get(request.By, cancellation) is { Succeeded: true } found ? found.Value.Details
+        : await grains.PersonQueries.Staff(request.By, request.Organisation, null, MostColleagues, cancellation)
             is { Succeeded: true } staff
             ? staff.Value.FirstOrDefault(colleague => colleague.Person == person)?.Details
         : null;

@@ -138,39 +138,39 @@ internal sealed class ActivityEditPages(
         request.Button == "apne" ? ActivityStep.Open : ActivityStep.Confirm;
 
     /// <summary>Confirms the activity, opens registration, overrules a closing, records that it was held, or publishes its report.</summary>
-    private async Task<DeskResponse> Move(DeskRequest it, ActivityView activity, CancellationToken cancellation)
+    private async Task<DeskResponse> Move(DeskRequest request, ActivityView activity, CancellationToken cancellation)
     {
-        if (it.Button == "likevel" && await AskAboutHost(it, activity.Id, cancellation) is { } question)
+        if (request.Button == "likevel" && await AskAboutHost(request, activity.Id, cancellation) is { } question)
         {
             return question;
         }
 
         var grain = grains.Activity(activity.Id);
-        var moved = it.Button switch
+        var moved = request.Button switch
         {
-            "holdt" => await grain.HoldAndAsk(it.Command(), basedOn: null, counted: null, cancellation),
-            "likevel" or "angre" when HoursForm.Day(it.Line("dag")) is { } day => await grain.GoOn(
-                it.Command(),
+            "holdt" => await grain.HoldAndAsk(request.Command(), basedOn: null, counted: null, cancellation),
+            "likevel" or "angre" when HoursForm.Day(request.Line("dag")) is { } day => await grain.GoOn(
+                request.Command(),
                 day,
-                goesOn: it.Button == "likevel",
+                goesOn: request.Button == "likevel",
                 cancellation
             ),
-            "rapport" => await grain.Report(it.Command(), null, cancellation),
+            "rapport" => await grain.Report(request.Command(), null, cancellation),
             "apne" or "bekreft" => await grain.Change(
-                it.Command(),
+                request.Command(),
                 null,
                 ActivityChange.None with
                 {
-                    Then = StepIn(it),
+                    Then = StepIn(request),
                 },
                 cancellation
             ),
-            _ => it.At.Words.UnknownButton,
+            _ => request.At.Words.UnknownButton,
         };
         await grains.Mailer.LookNow(cancellation);
         return moved.Succeeded
-            ? DeskResponse.To($"{it.At.Home}/aktiviteter/{activity.Id}", "lagret")
-            : await Show(it.With(moved.Refusal), cancellation);
+            ? DeskResponse.To($"{request.At.Home}/aktiviteter/{activity.Id}", "lagret")
+            : await Show(request.With(moved.Refusal), cancellation);
     }
 
     private async Task<DeskResponse?> AskAboutHost(DeskRequest request, ActivityId id, CancellationToken cancellation)
@@ -184,34 +184,42 @@ internal sealed class ActivityEditPages(
         StartingAgain.Propose(grains, request, activity, refused => Show(refused, cancellation), cancellation);
 
     /// <summary>Proposes a date, records which dates suit the organisation, or chooses one.</summary>
-    private async Task<DeskResponse> ChangeDates(DeskRequest it, ActivityView activity, CancellationToken cancellation)
+    private async Task<DeskResponse> ChangeDates(
+        DeskRequest request,
+        ActivityView activity,
+        CancellationToken cancellation
+    )
     {
         var grain = grains.Activity(activity.Id);
-        var chosen = activity.Dates.FirstOrDefault(date => NorwegianDates.Machine(date.Starts) == it.Text("velg"));
+        var chosen = activity.Dates.FirstOrDefault(date => NorwegianDates.Machine(date.Starts) == request.Text("velg"));
         var changed =
-            chosen is not null ? await grain.ChooseDate(it.Command(), chosen.Starts, cancellation)
-            : it.Has("velg") ? it.At.Words.UnknownButton
-            : it.Has("dato-fra")
-                ? await grain.AddDate(it.Command(), new(it.Time("dato-fra"), it.Time("dato-til"), null), cancellation)
+            chosen is not null ? await grain.ChooseDate(request.Command(), chosen.Starts, cancellation)
+            : request.Has("velg") ? request.At.Words.UnknownButton
+            : request.Has("dato-fra")
+                ? await grain.AddDate(
+                    request.Command(),
+                    new(request.Time("dato-fra"), request.Time("dato-til"), null),
+                    cancellation
+                )
             : await grain.AnswerDates(
-                it.Command(),
-                it.Organisation,
+                request.Command(),
+                request.Organisation,
                 [
                     .. activity
                         .Dates.Select(date => date.Starts)
-                        .Where(date => it.Form["passer"].Contains(NorwegianDates.Machine(date))),
+                        .Where(date => request.Form["passer"].Contains(NorwegianDates.Machine(date))),
                 ],
                 cancellation
             );
         return changed.Succeeded
-            ? DeskResponse.To($"{it.At.Home}/aktiviteter/{activity.Id}", "lagret")
-            : await Show(it.With(changed.Refusal), cancellation);
+            ? DeskResponse.To($"{request.At.Home}/aktiviteter/{activity.Id}", "lagret")
+            : await Show(request.With(changed.Refusal), cancellation);
     }
 
-    private async Task<ActivityView?> Find(DeskRequest it, CancellationToken cancellation) =>
-        it.Id<ActivityId>() is { } id
-        && (await grains.Activity(id).Get(it.By, cancellation)).Value is { } activity
-        && activity.OrganisersAndMembers().Any(centre => centre.Id == it.Organisation)
+    private async Task<ActivityView?> Find(DeskRequest request, CancellationToken cancellation) =>
+        request.Id<ActivityId>() is { } id
+        && (await grains.Activity(id).Get(request.By, cancellation)).Value is { } activity
+        && activity.OrganisersAndMembers().Any(centre => centre.Id == request.Organisation)
             ? activity
             : null;
 }

@@ -53,8 +53,8 @@ internal static class ActivityForm
             .Folded(Form.Unplaced)
             .AddEach(new ScheduleFields(request, activity).Fields)
             .Add(Field.For(ShapeChangeFields.Reason, words.WhyTold, "grunn") with { IsRequired = false })
-            .Add(networks?.OneOf(request.At, profile.Network), (it, typed) =>
-                it with
+            .Add(networks?.OneOf(request.At, profile.Network), (activityProfile, typed) =>
+                activityProfile with
                 {
                     Network = NetworkChoice.ChosenIn(typed),
                 }
@@ -179,10 +179,10 @@ internal static class ActivityForm
                     activity is { IsUnlisted: true } ? WithLink : Everybody
                 )
             )
-            .Add(Field.Select(words.WhatKindOfActivity, "slag", kinds, $"{profile.Kind}"), (it, typed) =>
-                it with
+            .Add(Field.Select(words.WhatKindOfActivity, "slag", kinds, $"{profile.Kind}"), (activityProfile, typed) =>
+                activityProfile with
                 {
-                    Kind = typed.Choice("slag", it.Kind),
+                    Kind = typed.Choice("slag", activityProfile.Kind),
                 }
             )
             .Tags(ActivityProfileFields.Tags, words)

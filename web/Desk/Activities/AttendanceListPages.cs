@@ -126,26 +126,27 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             { NeedsRecentSignIn = true },
     ];
 
-    private Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation) => Show(it, null, cancellation);
+    private Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
+        Show(request, null, cancellation);
 
     private async Task<DeskResponse> Show(
-        DeskRequest it,
+        DeskRequest request,
         (RegistrationId Of, string Code)? privateLink,
         CancellationToken cancellation
     )
     {
         if (
-            it.Id<ActivityId>() is not { } id
-            || (await grains.Activity(id).Get(it.By, cancellation)).Value is not { } activity
+            request.Id<ActivityId>() is not { } id
+            || (await grains.Activity(id).Get(request.By, cancellation)).Value is not { } activity
         )
         {
-            return DeskResponse.To($"{it.At.Home}/aktiviteter");
+            return DeskResponse.To($"{request.At.Home}/aktiviteter");
         }
 
-        var all = await grains.Activity(id).AllRegistrations(it.By, cancellation);
+        var all = await grains.Activity(id).AllRegistrations(request.By, cancellation);
         if (!all.Succeeded)
         {
-            return DeskResponse.To($"{it.At.Home}/aktiviteter/{id}");
+            return DeskResponse.To($"{request.At.Home}/aktiviteter/{id}");
         }
 
         AttendanceListModel door = new(
@@ -164,15 +165,15 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         )
         {
             Mail = await grains.Undelivered(all.Value, cancellation),
-            HasMail = (await grains.Attention.Mail(it.By, it.Organisation, cancellation)).IsAvailable,
-            IsTheDay = activity.Starts - ActivityView.Arrival <= it.At.Site.Now,
-            IsBetweenDays = IsBetweenDays(activity, it.At.Site.Now),
-            Door = await grains.Activity(id).DoorLink(it.By, cancellation),
-            Day = DayOf(it, activity),
+            HasMail = (await grains.Attention.Mail(request.By, request.Organisation, cancellation)).IsAvailable,
+            IsTheDay = activity.Starts - ActivityView.Arrival <= request.At.Site.Now,
+            IsBetweenDays = IsBetweenDays(activity, request.At.Site.Now),
+            Door = await grains.Activity(id).DoorLink(request.By, cancellation),
+            Day = DayOf(request, activity),
             PrivateLink = privateLink,
         };
-        door = door with { FollowUps = await grains.Activity(id).FollowUps(it.By, door.HasMail, cancellation) };
-        return await renderer.Desk<AttendanceListPage>(SaveResult.Describe(it).At, door);
+        door = door with { FollowUps = await grains.Activity(id).FollowUps(request.By, door.HasMail, cancellation) };
+        return await renderer.Desk<AttendanceListPage>(SaveResult.Describe(request).At, door);
     }
 
     private static bool IsBetweenDays(ActivityView activity, DateTimeOffset now) =>
@@ -182,10 +183,10 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
 
     private static bool IsLeftOver(RepeatedSignUp again) => again.LeftOver is not null;
 
-    private async Task<DeskResponse> Sheet(DeskRequest it, CancellationToken cancellation) =>
-        it.Id<ActivityId>() is { } id
-        && (await grains.Activity(id).Get(it.By, cancellation)).Value is { } activity
-        && await grains.Activity(id).AllRegistrations(it.By, cancellation) is { Succeeded: true } all
+    private async Task<DeskResponse> Sheet(DeskRequest request, CancellationToken cancellation) =>
+        request.Id<ActivityId>() is { } id
+        && (await grains.Activity(id).Get(request.By, cancellation)).Value is { } activity
+        && await grains.Activity(id).AllRegistrations(request.By, cancellation) is { Succeeded: true } all
             ? new()
             {
                 File =
@@ -193,20 +194,21 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
                     .. AttendanceSheet.Of(
                         all.Value,
                         activity.Days.IsDefault ? [] : activity.Days,
-                        it.At.Words.IsEnglish
+                        request.At.Words.IsEnglish
                     ),
                 ],
                 MediaType = CsvFile.MediaType,
             }
-            : DeskResponse.To($"{it.At.Home}/aktiviteter");
+            : DeskResponse.To($"{request.At.Home}/aktiviteter");
 
     /// <summary>A participant's certificate, for those who have no private link.</summary>
-    private async Task<DeskResponse> Certify(DeskRequest it, CancellationToken cancellation) =>
-        it.Id<ActivityId>() is { } id
-        && RegistrationId.TryFrom(it.Values["hvem"], out var who)
-        && (await grains.Activity(id).Certificate(it.By, who, ActivityFileFormat.Docx, cancellation)).Value is { } file
+    private async Task<DeskResponse> Certify(DeskRequest request, CancellationToken cancellation) =>
+        request.Id<ActivityId>() is { } id
+        && RegistrationId.TryFrom(request.Values["hvem"], out var who)
+        && (await grains.Activity(id).Certificate(request.By, who, ActivityFileFormat.Docx, cancellation)).Value
+            is { } file
             ? DeskResponse.Word(file.Content)
-            : DeskResponse.To($"{it.At.Home}/aktiviteter");
+            : DeskResponse.To($"{request.At.Home}/aktiviteter");
 
     /// <summary>All certificates as one page to print, each on a sheet of its own.</summary>
     private async Task<DeskResponse> CertifyAll(DeskRequest request, ActivityId id, CancellationToken cancellation)
@@ -225,69 +227,81 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         return sheets.Count == 0 ? DeskResponse.To(list) : DeskResponse.ToPrint(sheets, list, request.At.Words);
     }
 
-    private async Task<DeskResponse> Change(DeskRequest it, ActivityId id, CancellationToken cancellation)
+    private async Task<DeskResponse> Change(DeskRequest request, ActivityId id, CancellationToken cancellation)
     {
-        var (activity, button) = (grains.Activity(id), ButtonIn(it));
-        if (button is "privat" or "ny-lenke" && RegistrationId.TryFrom(it.Text("hvem"), out var whose))
+        var (activity, button) = (grains.Activity(id), ButtonIn(request));
+        if (button is "privat" or "ny-lenke" && RegistrationId.TryFrom(request.Text("hvem"), out var whose))
         {
-            return await ShowLink(it, activity, whose, cancellation);
+            return await ShowLink(request, activity, whose, cancellation);
         }
 
         if (
             button switch
             {
-                "ny" => it.Registrant().Email is not null && it.HasImpossibleEmail("kontakt"),
-                _ => it.HasImpossibleEmail("epost"),
+                "ny" => request.Registrant().Email is not null && request.HasImpossibleEmail("kontakt"),
+                _ => request.HasImpossibleEmail("epost"),
             }
         )
         {
-            return await Show(it.With(it.At.Words.WriteWholeAddress), cancellation);
+            return await Show(request.With(request.At.Words.WriteWholeAddress), cancellation);
         }
 
-        if (button == "rett" && RegistrationId.TryFrom(it.Text("hvem"), out var corrected))
+        if (button == "rett" && RegistrationId.TryFrom(request.Text("hvem"), out var corrected))
         {
-            return await Correct(it, id, corrected, cancellation);
+            return await Correct(request, id, corrected, cancellation);
         }
 
-        var day = HoursForm.Day(it.Query["dag"].ToString());
+        var day = HoursForm.Day(request.Query["dag"].ToString());
         var refusal = button switch
         {
             "ny" => (
-                await activity.Admit(it.Command(), it.Organisation, it.Registrant(), it.Party ?? 1, day, cancellation)
-            ).Refusal,
-            "beskjed" => await Tell(it, activity, cancellation),
-            "lenke" => (await activity.MakeDoorLink(it.Command(), cancellation)).Refusal,
-            "trekk" => await activity.WithdrawDoorLink(it.Command(), cancellation),
-            _ when !RegistrationId.TryFrom(it.Text("hvem"), out _) => it.At.Words.UnknownButton,
-            "ja" => (await activity.AcceptOffer(it.Command(), new(it.Text("hvem")), cancellation)).Refusal,
-            "angre" => (
-                day is { } one
-                    ? await activity.TakeBackAttendanceOn(it.Command(), new(it.Text("hvem")), one, cancellation)
-                    : await activity.TakeBackAttendance(it.Command(), new(it.Text("hvem")), cancellation)
-            ).Refusal,
-            "behold" => (
-                await activity.Choose(
-                    it.Command(),
-                    new(it.Text("hvem")),
-                    it.Choice("hvordan", AttendanceMode.Physical),
+                await activity.Admit(
+                    request.Command(),
+                    request.Organisation,
+                    request.Registrant(),
+                    request.Party ?? 1,
+                    day,
                     cancellation
                 )
             ).Refusal,
-            "her" => (await Tick(activity, it.Command(), new(it.Text("hvem")), day, cancellation)).Refusal,
-            "slett" => (await activity.EraseEntry(it.Command(), new(it.Text("hvem")), cancellation)).Refusal,
+            "beskjed" => await Tell(request, activity, cancellation),
+            "lenke" => (await activity.MakeDoorLink(request.Command(), cancellation)).Refusal,
+            "trekk" => await activity.WithdrawDoorLink(request.Command(), cancellation),
+            _ when !RegistrationId.TryFrom(request.Text("hvem"), out _) => request.At.Words.UnknownButton,
+            "ja" => (await activity.AcceptOffer(request.Command(), new(request.Text("hvem")), cancellation)).Refusal,
+            "angre" => (
+                day is { } one
+                    ? await activity.TakeBackAttendanceOn(
+                        request.Command(),
+                        new(request.Text("hvem")),
+                        one,
+                        cancellation
+                    )
+                    : await activity.TakeBackAttendance(request.Command(), new(request.Text("hvem")), cancellation)
+            ).Refusal,
+            "behold" => (
+                await activity.Choose(
+                    request.Command(),
+                    new(request.Text("hvem")),
+                    request.Choice("hvordan", AttendanceMode.Physical),
+                    cancellation
+                )
+            ).Refusal,
+            "her" => (await Tick(activity, request.Command(), new(request.Text("hvem")), day, cancellation)).Refusal,
+            "slett" => (await activity.EraseEntry(request.Command(), new(request.Text("hvem")), cancellation)).Refusal,
             "kontaktet" => await activity.CompleteFollowUp(
-                it.Command(),
-                new(new(it.Text("hvem")), it.Choice("om", FollowUpKind.Change)),
-                it.Number("sett") ?? 0,
+                request.Command(),
+                new(new(request.Text("hvem")), request.Choice("om", FollowUpKind.Change)),
+                request.Number("sett") ?? 0,
                 cancellation
             ),
-            "fjern" => (await activity.Cancel(it.Command(), new(it.Text("hvem")), cancellation)).Refusal,
-            _ => it.At.Words.UnknownButton,
+            "fjern" => (await activity.Cancel(request.Command(), new(request.Text("hvem")), cancellation)).Refusal,
+            _ => request.At.Words.UnknownButton,
         };
         var place = button is "lenke" or "trekk" ? "#dor" : "";
         return refusal is null
             ? DeskResponse.To(
-                $"{it.At.Home}/aktiviteter/{id}/folk{QueryOf(day)}{place}",
+                $"{request.At.Home}/aktiviteter/{id}/folk{QueryOf(day)}{place}",
                 button switch
                 {
                     "her" or "angre" or "lenke" or "trekk" => null,
@@ -296,7 +310,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
                     _ => "lagret",
                 }
             )
-            : await Show(it.With(refusal), cancellation);
+            : await Show(request.With(refusal), cancellation);
     }
 
     /// <summary>Without a button, a form with a name saves that person.</summary>
@@ -326,11 +340,11 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             : await Show(request.With(code.Refusal), cancellation);
     }
 
-    private async Task<Refusal?> Tell(DeskRequest it, IActivityGrain activity, CancellationToken cancellation)
+    private async Task<Refusal?> Tell(DeskRequest request, IActivityGrain activity, CancellationToken cancellation)
     {
         var sent = await activity.SendMessage(
-            it.Command(),
-            it.Text("beskjed", CommandTextLimits.Message),
+            request.Command(),
+            request.Text("beskjed", CommandTextLimits.Message),
             cancellation
         );
         await grains.Mailer.LookNow(cancellation);
@@ -344,10 +358,10 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
     public static string ValueOf(DateOnly day) => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
     /// <summary>The chosen day, or the one that it is; null for an activity of one day.</summary>
-    private static DateOnly? DayOf(DeskRequest it, ActivityView activity) =>
+    private static DateOnly? DayOf(DeskRequest request, ActivityView activity) =>
         activity.Days.IsDefaultOrEmpty ? null
-        : HoursForm.Day(it.Query["dag"].ToString()) is { } day && activity.Days.Contains(day) ? day
-        : activity.DayAt(NorwegianDates.Local(it.At.Site.Now));
+        : HoursForm.Day(request.Query["dag"].ToString()) is { } day && activity.Days.Contains(day) ? day
+        : activity.DayAt(NorwegianDates.Local(request.At.Site.Now));
 
     private static Task<Outcome<RegistrationView>> Tick(
         IActivityGrain activity,

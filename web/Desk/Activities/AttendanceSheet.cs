@@ -65,12 +65,14 @@ internal static class AttendanceSheet
     }
 
     /// <summary>The note, and what the same person said who signed up again.</summary>
-    private static string NotesOn(RegistrationView it, DeskWords words) =>
+    private static string NotesOn(RegistrationView registration, DeskWords words) =>
         string.Join(
             " ",
-            new[] { it.Details?.Note }
+            new[] { registration.Details?.Note }
                 .Concat(
-                    it.SeatlessRepeats.SelectMany(again => new[] { words.SignedUpAgain(again, it.Party), again.Note })
+                    registration.SeatlessRepeats.SelectMany(again =>
+                        new[] { words.SignedUpAgain(again, registration.Party), again.Note }
+                    )
                 )
                 .OfType<string>()
         );

@@ -28,40 +28,41 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
             new("tickOff", "POST", "/dor/{id}/{kode}", Role.None, TickOff) { Buttons = ["apne", "her", "angre"] },
         ];
 
-    private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
-        var code = it.Values["kode"];
-        return it.Id<ActivityId>() is { } id && (await grains.Activity(id).Door(code, cancellation)).Value is { } door
-            ? await renderer.Desk<DoorPage>(it.At, new DoorModel(door, code) { HasOpened = it.HasOpened })
-            : (await renderer.Desk<DoorLinkEndedPage>(it.At)) with
+        var code = request.Values["kode"];
+        return
+            request.Id<ActivityId>() is { } id && (await grains.Activity(id).Door(code, cancellation)).Value is { } door
+            ? await renderer.Desk<DoorPage>(request.At, new DoorModel(door, code) { HasOpened = request.HasOpened })
+            : (await renderer.Desk<DoorLinkEndedPage>(request.At)) with
             {
                 Status = StatusCodes.Status404NotFound,
                 CountsAsGuess = true,
             };
     }
 
-    private async Task<DeskResponse> TickOff(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> TickOff(DeskRequest request, CancellationToken cancellation)
     {
-        var button = it.Button;
+        var button = request.Button;
         if (
             button == "apne"
-            || it.Id<ActivityId>() is not { } id
-            || !RegistrationId.TryFrom(it.Text("hvem"), out var who)
+            || request.Id<ActivityId>() is not { } id
+            || !RegistrationId.TryFrom(request.Text("hvem"), out var who)
         )
         {
-            return DeskResponse.To(it.At.Public(it.Path)) with { OpensPage = button == "apne" };
+            return DeskResponse.To(request.At.Public(request.Path)) with { OpensPage = button == "apne" };
         }
 
         var refusal = await grains
             .Activity(id)
-            .TickOff(it.Command(), it.Values["kode"], who, isHere: button != "angre", cancellation);
+            .TickOff(request.Command(), request.Values["kode"], who, isHere: button != "angre", cancellation);
         if (refusal is null)
         {
-            return DeskResponse.To($"{it.At.Public(it.Path)}#{who}");
+            return DeskResponse.To($"{request.At.Public(request.Path)}#{who}");
         }
 
         // The script shows the page only if the status says that nothing was recorded.
-        var page = await Show(it.With(refusal), cancellation);
+        var page = await Show(request.With(refusal), cancellation);
         return page.Status == StatusCodes.Status200OK ? page with { Status = StatusCodes.Status409Conflict } : page;
     }
 }

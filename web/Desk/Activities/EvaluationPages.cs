@@ -52,64 +52,70 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
             new("answerEvaluation", "POST", "/evaluering/{id}", Role.None, Answer) { HasPersonalData = true },
         ];
 
-    private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation) =>
-        await Find(it, it.By, cancellation) is { } activity
-            ? await Page(it, activity, [], cancellation)
-            : DeskResponse.To($"{it.At.Home}/aktiviteter");
+    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
+        await Find(request, request.By, cancellation) is { } activity
+            ? await Page(request, activity, [], cancellation)
+            : DeskResponse.To($"{request.At.Home}/aktiviteter");
 
     /// <summary>Creates slips to hand out, closes the evaluation and shows its results, or erases an answer or words of it.</summary>
-    private async Task<DeskResponse> Change(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Change(DeskRequest request, CancellationToken cancellation)
     {
-        if (await Find(it, it.By, cancellation) is not { } activity)
+        if (await Find(request, request.By, cancellation) is not { } activity)
         {
-            return DeskResponse.To($"{it.At.Home}/aktiviteter");
+            return DeskResponse.To($"{request.At.Home}/aktiviteter");
         }
 
         var evaluation = grains.Evaluation(activity.Id);
-        if (it.Form.ContainsKey("ord"))
+        if (request.Form.ContainsKey("ord"))
         {
-            var words = it.Line("ord", LongestWords)
+            var words = request
+                .Line("ord", LongestWords)
                 .Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
             var shortened = await evaluation.RedactWords(
-                it.Command(),
-                it.Text("hva"),
+                request.Command(),
+                request.Text("hva"),
                 [.. words],
-                it.At.Words.ErasedByCentre,
+                request.At.Words.ErasedByCentre,
                 cancellation
             );
             return shortened.Succeeded
-                ? DeskResponse.To(it.Path, "lagret")
-                : await Page(it.With(shortened.Refusal), activity, [], cancellation);
+                ? DeskResponse.To(request.Path, "lagret")
+                : await Page(request.With(shortened.Refusal), activity, [], cancellation);
         }
 
-        if (it.Button is "lukk" or "slett")
+        if (request.Button is "lukk" or "slett")
         {
             var refusal =
-                it.Button == "lukk"
-                    ? (await evaluation.Close(it.Command(), cancellation)).Refusal
+                request.Button == "lukk"
+                    ? (await evaluation.Close(request.Command(), cancellation)).Refusal
                     : (
-                        await evaluation.Redact(it.Command(), it.Text("hva"), it.At.Words.ErasedByCentre, cancellation)
+                        await evaluation.Redact(
+                            request.Command(),
+                            request.Text("hva"),
+                            request.At.Words.ErasedByCentre,
+                            cancellation
+                        )
                     ).Refusal;
-            var done = it.Button == "slett" ? "slettet" : null;
+            var done = request.Button == "slett" ? "slettet" : null;
             return refusal is null
-                ? DeskResponse.To(it.Path, done)
-                : await Page(it.With(refusal), activity, [], cancellation);
+                ? DeskResponse.To(request.Path, done)
+                : await Page(request.With(refusal), activity, [], cancellation);
         }
 
         var codes = await evaluation.HandOutCodes(
-            it.Command(),
-            Math.Clamp(it.Number("antall") ?? 1, 1, MostSlips),
+            request.Command(),
+            Math.Clamp(request.Number("antall") ?? 1, 1, MostSlips),
             cancellation
         );
         return codes.Succeeded
             ? (
                 await Page(
-                    it,
+                    request,
                     activity,
                     [
                         .. codes.Value.Select(code => new EvaluationSlip(
                             code,
-                            QrCodes.Of($"{it.At.Site.Host}{DeskLinks.Evaluation}/{activity.Id}?kode={code}")
+                            QrCodes.Of($"{request.At.Site.Host}{DeskLinks.Evaluation}/{activity.Id}?kode={code}")
                         )),
                     ],
                     cancellation
@@ -118,44 +124,44 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
             {
                 HasSaved = true,
             }
-            : await Page(it.With(codes.Refusal), activity, [], cancellation);
+            : await Page(request.With(codes.Refusal), activity, [], cancellation);
     }
 
-    private async Task<DeskResponse> Ask(DeskRequest it, CancellationToken cancellation) =>
-        await Find(it, Caller.Public, cancellation) is { } activity
+    private async Task<DeskResponse> Ask(DeskRequest request, CancellationToken cancellation) =>
+        await Find(request, Caller.Public, cancellation) is { } activity
             ? await Questions(
-                it,
+                request,
                 activity,
-                it.Query["kode"].FirstOrDefault() ?? "",
-                it.Query["lenke"].FirstOrDefault() ?? "",
+                request.Query["kode"].FirstOrDefault() ?? "",
+                request.Query["lenke"].FirstOrDefault() ?? "",
                 cancellation
             )
-            : DeskResponse.To(it.At.Site.Links.Activities);
+            : DeskResponse.To(request.At.Site.Links.Activities);
 
-    private async Task<DeskResponse> Answer(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Answer(DeskRequest request, CancellationToken cancellation)
     {
         if (
-            await Find(it, Caller.Public, cancellation) is not { } activity
+            await Find(request, Caller.Public, cancellation) is not { } activity
             || (await grains.Evaluation(activity.Id).Get(Caller.Public, cancellation)).Value is not { } asked
         )
         {
-            return DeskResponse.To(it.At.Site.Links.Activities);
+            return DeskResponse.To(request.At.Site.Links.Activities);
         }
 
         ImmutableArray<EvaluationAnswer> answers =
         [
             .. from question in asked.Questions
-            let typed = it.Text(question.Key, EvaluationAnswerLimits.Text).Trim()
+            let typed = request.Text(question.Key, EvaluationAnswerLimits.Text).Trim()
             where typed.Length > 0
             select question.Kind == QuestionKind.Text
                 ? new EvaluationAnswer(question.Key, null, typed)
-                : new EvaluationAnswer(question.Key, it.Number(question.Key) ?? 0, null),
+                : new EvaluationAnswer(question.Key, request.Number(question.Key) ?? 0, null),
         ];
-        var (code, link) = (it.Line("kode", 40), it.Line("lenke", 100));
+        var (code, link) = (request.Line("kode", 40), request.Line("lenke", 100));
         var answered = await grains
             .Evaluation(activity.Id)
             .Answer(
-                it.Command() with
+                request.Command() with
                 {
                     By = link.Length > 0 ? PrivateLink.Of(link) : Caller.Public,
                 },
@@ -164,42 +170,45 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
                 cancellation
             );
         return answered.Succeeded
-            ? await renderer.Desk<ThanksPage>(it.At, activity)
-            : await Questions(it.With(answered.Refusal), activity, code, link, cancellation);
+            ? await renderer.Desk<ThanksPage>(request.At, activity)
+            : await Questions(request.With(answered.Refusal), activity, code, link, cancellation);
     }
 
-    private async Task<DeskResponse> Report(DeskRequest it, CancellationToken cancellation) =>
-        it.Id<ActivityId>() is { } id
-        && (await grains.Proceedings(id).Report(it.By, ActivityFileFormat.Docx, cancellation)).Value is { } file
+    private async Task<DeskResponse> Report(DeskRequest request, CancellationToken cancellation) =>
+        request.Id<ActivityId>() is { } id
+        && (await grains.Proceedings(id).Report(request.By, ActivityFileFormat.Docx, cancellation)).Value is { } file
             ? DeskResponse.Word(file.Content)
-            : DeskResponse.To($"{it.At.Home}/aktiviteter");
+            : DeskResponse.To($"{request.At.Home}/aktiviteter");
 
-    private async Task<ActivityView?> Find(DeskRequest it, Caller by, CancellationToken cancellation) =>
-        it.Id<ActivityId>() is { } id ? (await grains.Activity(id).Get(by, cancellation)).Value : null;
+    private async Task<ActivityView?> Find(DeskRequest request, Caller by, CancellationToken cancellation) =>
+        request.Id<ActivityId>() is { } id ? (await grains.Activity(id).Get(by, cancellation)).Value : null;
 
     private async Task<DeskResponse> Page(
-        DeskRequest it,
+        DeskRequest request,
         ActivityView activity,
         ImmutableArray<EvaluationSlip> slips,
         CancellationToken cancellation
     )
     {
-        var asked = (await grains.Evaluation(activity.Id).Get(it.By, cancellation)).Value;
+        var asked = (await grains.Evaluation(activity.Id).Get(request.By, cancellation)).Value;
         var results = asked is { IsClosed: true }
-            ? (await grains.Evaluation(activity.Id).Results(it.By, cancellation)).Value
+            ? (await grains.Evaluation(activity.Id).Results(request.By, cancellation)).Value
             : null;
-        return await renderer.Desk<EvaluationCodesPage>(it.At, new EvaluationModel(activity, asked, results, slips));
+        return await renderer.Desk<EvaluationCodesPage>(
+            request.At,
+            new EvaluationModel(activity, asked, results, slips)
+        );
     }
 
     private async Task<DeskResponse> Questions(
-        DeskRequest it,
+        DeskRequest request,
         ActivityView activity,
         string code,
         string link,
         CancellationToken cancellation
     ) =>
         await renderer.Desk<EvaluationPage>(
-            it.At,
+            request.At,
             new EvaluationFormModel(
                 activity,
                 (await grains.Evaluation(activity.Id).Get(Caller.Public, cancellation)).Value,

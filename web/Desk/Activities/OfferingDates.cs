@@ -11,21 +11,32 @@ namespace NetworkBackend.Web.Desk.Activities;
 internal static class OfferingDates
 {
     /// <summary>Fills the form for a new activity with what the offering says. Without one in the query string, it stays empty.</summary>
-    public static async Task<DeskRequest> Begin(IGrainFactory grains, DeskRequest it, CancellationToken cancellation)
+    public static async Task<DeskRequest> Begin(
+        IGrainFactory grains,
+        DeskRequest request,
+        CancellationToken cancellation
+    )
     {
         if (
-            !OfferingId.TryFrom(it.Query["tilbud"], out var id)
-            || HoursForm.Day(it.Query["dag"].ToString()) is not { } day
-            || (await grains.Offering(id).Get(it.By, cancellation)).Value is not { } offering
-            || offering.Owner != it.Organisation
+            !OfferingId.TryFrom(request.Query["tilbud"], out var id)
+            || HoursForm.Day(request.Query["dag"].ToString()) is not { } day
+            || (await grains.Offering(id).Get(request.By, cancellation)).Value is not { } offering
+            || offering.Owner != request.Organisation
         )
         {
-            return it;
+            return request;
         }
 
         var midnight = NorwegianDates.Midnight(day.ToDateTime(default));
         var date = (
-            await grains.OfferingQueries.DaysOf(it.By, it.Organisation, midnight, 0, int.MaxValue, cancellation)
+            await grains.OfferingQueries.DaysOf(
+                request.By,
+                request.Organisation,
+                midnight,
+                0,
+                int.MaxValue,
+                cancellation
+            )
         ).Dates.FirstOrDefault(one => one.Offering!.Id == id && one.Day == day);
         var (place, text) = (offering.Facts.Place, offering.Facts.Texts.FirstOrDefault());
         (string, StringValues)[] fields =
@@ -39,6 +50,6 @@ internal static class OfferingDates
             (LocationField.Name, place.Town is null ? LocationField.Online : LocationField.ValueOf(place.Location)),
             ("adgang", nameof(OfferingAccess.SignUp)),
         ];
-        return it.WithFields(fields);
+        return request.WithFields(fields);
     }
 }

@@ -48,10 +48,10 @@ internal sealed class PartVersions(IGrainFactory grains) : IWrittenTogether
                 )
                     .OrEmpty()
                     .Reverse()
-                    .Select(it => new VersionInList(
-                        it.Number,
-                        new(it.At, it.Person, it.Organisation),
-                        it.Redacted is not null
+                    .Select(version => new VersionInList(
+                        version.Number,
+                        new(version.At, version.Person, version.Organisation),
+                        version.Redacted is not null
                     ));
             },
             Read = async number =>

@@ -83,10 +83,10 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
         var texts = found
             .Select(it => it.Value)
             .OfType<PartView>()
-            .Select(it => new PublicText(
-                $"{it.Part.Title}\n\n{it.Text}",
-                it.Part.Title,
-                $"{request.At.Home}/aktiviteter/{id}/referat/{NameOf(it.Part.Id)}"
+            .Select(part => new PublicText(
+                $"{part.Part.Title}\n\n{part.Text}",
+                part.Part.Title,
+                $"{request.At.Home}/aktiviteter/{id}/referat/{NameOf(part.Part.Id)}"
             ));
         return new([.. texts], Before: []);
     }

@@ -121,14 +121,14 @@ internal static class ProgrammeLines
     private static ProgrammeSession SessionOf(ProgrammeText.Session line, ProgrammeSession? was) =>
         new(new(null, line.Starts), new(null, line.Ends), line.Title, was?.Track, was?.Room, was?.Speakers ?? []);
 
-    private static ProgrammeSession Kept(ShownSession it, TimeSpan later) =>
+    private static ProgrammeSession Kept(ShownSession session, TimeSpan later) =>
         new(
-            new(null, NorwegianDates.Local(it.Starts) + later),
-            new(null, NorwegianDates.Local(it.Ends) + later),
-            it.Title,
-            it.Track,
-            it.Room,
-            it.Speakers
+            new(null, NorwegianDates.Local(session.Starts) + later),
+            new(null, NorwegianDates.Local(session.Ends) + later),
+            session.Title,
+            session.Track,
+            session.Room,
+            session.Speakers
         );
 
     private static string LineOf(ShownSession session, InterfaceWords words) =>

@@ -20,23 +20,26 @@ internal sealed class ServiceEvaluationPages(IGrainFactory grains, PageRenderer 
             new("beginServiceEvaluation", "POST", "/desk/{organisation}/aktiviteter/evaluer", Role.Editor, Begin),
         ];
 
-    private Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation) =>
-        renderer.Desk<ServiceEvaluationPage>(it.At);
+    private Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
+        renderer.Desk<ServiceEvaluationPage>(request.At);
 
     /// <summary>Proposes the interview without a date. All interviews about a service are one series.</summary>
-    private async Task<DeskResponse> Begin(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Begin(DeskRequest request, CancellationToken cancellation)
     {
-        if (!OrganisationId.TryFrom(it.Text("tjeneste"), out var service) || !it.At.Site.Names.ContainsKey(service))
+        if (
+            !OrganisationId.TryFrom(request.Text("tjeneste"), out var service)
+            || !request.At.Site.Names.ContainsKey(service)
+        )
         {
-            return await Show(it.With(it.At.Words.WhichServiceAsked), cancellation);
+            return await Show(request.With(request.At.Words.WhichServiceAsked), cancellation);
         }
 
-        var (id, words) = (it.Made<ActivityId>("act"), it.At.Words);
+        var (id, words) = (request.Made<ActivityId>("act"), request.At.Words);
         var series =
             $"{Series}{service}" is var name && name.Length > LongestSeries ? name[..LongestSeries].TrimEnd('-') : name;
         ActivityProfile profile = new(
             ActivityKind.Dialogue,
-            $"{words.GroupInterview} {it.At.Site.NameOf(service)}",
+            $"{words.GroupInterview} {request.At.Site.NameOf(service)}",
             words.Language,
             words.GroupInterviewSummary,
             series,
@@ -47,9 +50,9 @@ internal sealed class ServiceEvaluationPages(IGrainFactory grains, PageRenderer 
             Topics: [],
             [new(service, PartnerRole.Commissioner)]
         );
-        var year = NorwegianDates.Local(it.At.Site.Now.AddDays(31)).Year.ToString(CultureInfo.InvariantCulture);
+        var year = NorwegianDates.Local(request.At.Site.Now.AddDays(31)).Year.ToString(CultureInfo.InvariantCulture);
         NewActivity interview = new(
-            it.Organisation,
+            request.Organisation,
             profile,
             ActivityFormat.Physical,
             new(null, null, year),
@@ -61,9 +64,9 @@ internal sealed class ServiceEvaluationPages(IGrainFactory grains, PageRenderer 
         {
             IsUnlisted = true,
         };
-        var proposed = await grains.Activity(id).Propose(it.Command(), interview, cancellation);
+        var proposed = await grains.Activity(id).Propose(request.Command(), interview, cancellation);
         return proposed.Succeeded
-            ? DeskResponse.To($"{it.At.Home}/aktiviteter/{id}", "lagret")
-            : await Show(it.With(proposed.Refusal), cancellation);
+            ? DeskResponse.To($"{request.At.Home}/aktiviteter/{id}", "lagret")
+            : await Show(request.With(proposed.Refusal), cancellation);
     }
 }

@@ -12,65 +12,65 @@ namespace NetworkBackend.Web.Desk.Activities;
 internal static class StartingAgain
 {
     /// <summary>The caller's other centres, as far as this browser is signed in to them.</summary>
-    public static IEnumerable<OrganisationId> Elsewhere(DeskRequest it) =>
-        it
+    public static IEnumerable<OrganisationId> Elsewhere(DeskRequest request) =>
+        request
             .Sessions.Select(session => session.Organisation)
             .OfType<OrganisationId>()
-            .Where(other => other != it.Organisation && it.At.Site.Centres.Any(centre => centre.Id == other));
+            .Where(other => other != request.Organisation && request.At.Site.Centres.Any(centre => centre.Id == other));
 
     /// <summary>Proposes the activity again, at the same time of the day. The new one belongs to the chosen centre.</summary>
     public static async Task<DeskResponse> Propose(
         IGrainFactory grains,
-        DeskRequest it,
+        DeskRequest request,
         ActivityView activity,
         Func<DeskRequest, Task<DeskResponse>> refused,
         CancellationToken cancellation
     )
     {
-        if (HoursForm.Day(it.Text("dag")) is not { } day || activity.Starts is not { } before)
+        if (HoursForm.Day(request.Text("dag")) is not { } day || activity.Starts is not { } before)
         {
-            return await refused(it.With(it.At.Words.SayFirstDay));
+            return await refused(request.With(request.At.Words.SayFirstDay));
         }
 
-        var owner = OrganisationId.TryFrom(it.Text("hos"), out var chosen) ? chosen : it.Organisation;
+        var owner = OrganisationId.TryFrom(request.Text("hos"), out var chosen) ? chosen : request.Organisation;
         ActivityAgain again = new(
             new(null, day.ToDateTime(TimeOnly.FromDateTime(NorwegianDates.Local(before)))),
             null,
             owner
         );
-        var plan = await grains.Activity(activity.Id).Again(it.By, again, cancellation);
+        var plan = await grains.Activity(activity.Id).Again(request.By, again, cancellation);
         if (!plan.Succeeded)
         {
-            return await refused(it.With(plan.Refusal));
+            return await refused(request.With(plan.Refusal));
         }
 
-        var id = it.Made<ActivityId>("act");
+        var id = request.Made<ActivityId>("act");
         var proposed = await grains
             .Activity(id)
             .Propose(
-                it.Command() with
+                request.Command() with
                 {
-                    By = await CallerAt(grains, it, owner, cancellation),
+                    By = await CallerAt(grains, request, owner, cancellation),
                 },
                 plan.Value,
                 cancellation
             );
         return proposed.Succeeded
             ? DeskResponse.To($"/desk/{owner}/aktiviteter/{id}", "ny-av-denne")
-            : await refused(it.With(proposed.Refusal));
+            : await refused(request.With(proposed.Refusal));
     }
 
     /// <summary>The same person, acting for another centre with the session that this browser has there.</summary>
     private static async Task<Caller> CallerAt(
         IGrainFactory grains,
-        DeskRequest it,
+        DeskRequest request,
         OrganisationId centre,
         CancellationToken cancellation
     ) =>
-        centre != it.Organisation
-        && it.Sessions.FirstOrDefault(session => session.Organisation == centre) is { } session
+        centre != request.Organisation
+        && request.Sessions.FirstOrDefault(session => session.Organisation == centre) is { } session
         && KeyId.In(session.Key) is { } key
         && (await grains.ApiKey(key).Authenticate(session.Key, cancellation)).Value is { } there
             ? there
-            : it.By;
+            : request.By;
 }

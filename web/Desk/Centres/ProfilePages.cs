@@ -103,8 +103,8 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
             .Text(CentreProfileFields.Summary, words.WhatYouDo, "om")
             .Folded(words.MoreAboutCentre)
             .Text(CentreProfileFields.Name, words.TheirName, "navn")
-            .Add(at.By.IsOperator ? regional : null, (it, typed) =>
-                it with
+            .Add(at.By.IsOperator ? regional : null, (centreProfile, typed) =>
+                centreProfile with
                 {
                     Kind = typed.Has(regional.Name) ? CentreKind.Regional : CentreKind.Local,
                 }

@@ -50,12 +50,14 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
         new("removeColleaguePage", "GET", "/desk/{organisation}/kolleger/{id}/fjern", Role.Leader, ShowRemoving) { NeedsRecentSignIn = true },
     ];
 
-    private async Task<DeskResponse> List(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
-        var colleagues = await Load(it, cancellation);
+        var colleagues = await Load(request, cancellation);
         return colleagues.Succeeded
-            ? await renderer.Desk<ColleaguesPage>(it.At, colleagues.Value)
-            : (await renderer.Desk<ColleaguesPage>(it.At.With(colleagues.Refusal), new ColleaguesModel([], []))) with
+            ? await renderer.Desk<ColleaguesPage>(request.At, colleagues.Value)
+            : (
+                await renderer.Desk<ColleaguesPage>(request.At.With(colleagues.Refusal), new ColleaguesModel([], []))
+            ) with
             {
                 Status = 403,
             };
@@ -72,67 +74,69 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
     }
 
     /// <summary>Registers a person, grants them a role, and returns a sign-in link.</summary>
-    private async Task<DeskResponse> Add(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Add(DeskRequest request, CancellationToken cancellation)
     {
-        PersonDetails details = new(it.Line("navn", PersonDetailsLimits.Name), Email: null);
+        PersonDetails details = new(request.Line("navn", PersonDetailsLimits.Name), Email: null);
         NewColleague colleague = new(
-            it.Made<PersonId>("per"),
+            request.Made<PersonId>("per"),
             details,
-            new(it.Organisation, it.Choice("rolle", Role.Editor)),
-            it.Made<KeyId>("key"),
-            it.At.Words.LinkLabel
+            new(request.Organisation, request.Choice("rolle", Role.Editor)),
+            request.Made<KeyId>("key"),
+            request.At.Words.LinkLabel
         );
         return await HandOver(
-            it,
+            request,
             details,
-            await grains.Colleagues.Add(it.Command(), colleague, cancellation),
+            await grains.Colleagues.Add(request.Command(), colleague, cancellation),
             cancellation
         );
     }
 
     /// <summary>Asks before a colleague is removed.</summary>
-    private async Task<DeskResponse> ShowRemoving(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowRemoving(DeskRequest request, CancellationToken cancellation)
     {
-        var all = (await Load(it, cancellation)).Value;
-        return all?.Staff.FirstOrDefault(person => person.Person == it.Id<PersonId>()) is { } colleague
-            ? await renderer.Desk<RemoveColleaguePage>(it.At, new RemoveColleagueModel(colleague, all))
-            : DeskResponse.To($"{it.At.Home}/kolleger");
+        var all = (await Load(request, cancellation)).Value;
+        return all?.Staff.FirstOrDefault(person => person.Person == request.Id<PersonId>()) is { } colleague
+            ? await renderer.Desk<RemoveColleaguePage>(request.At, new RemoveColleagueModel(colleague, all))
+            : DeskResponse.To($"{request.At.Home}/kolleger");
     }
 
     /// <summary>Creates a new sign-in link, revokes the sign-in address, or changes or revokes the role.</summary>
-    private async Task<DeskResponse> Change(DeskRequest it, PersonId id, CancellationToken cancellation)
+    private async Task<DeskResponse> Change(DeskRequest request, PersonId id, CancellationToken cancellation)
     {
         var person = grains.Person(id);
-        if (it.Button == "lenke")
+        if (request.Button == "lenke")
         {
-            var colleague = await person.Get(it.By, cancellation);
+            var colleague = await person.Get(request.By, cancellation);
             return colleague.Succeeded
-                ? await Link(it, colleague.Value, cancellation)
-                : await List(it.With(colleague.Refusal), cancellation);
+                ? await Link(request, colleague.Value, cancellation)
+                : await List(request.With(colleague.Refusal), cancellation);
         }
 
-        if (it.Button == RevokeAddressButton)
+        if (request.Button == RevokeAddressButton)
         {
-            var revoked = await person.RevokeSignInAddress(it.Command(), it.Organisation, cancellation);
+            var revoked = await person.RevokeSignInAddress(request.Command(), request.Organisation, cancellation);
             return revoked.Succeeded
-                ? DeskResponse.To($"{it.At.Home}/kolleger", "innloggingsadresse-fjernet")
-                : await List(it.With(revoked.Refusal), cancellation);
+                ? DeskResponse.To($"{request.At.Home}/kolleger", "innloggingsadresse-fjernet")
+                : await List(request.With(revoked.Refusal), cancellation);
         }
 
-        var role = it.Button == "fjern" ? Role.None : it.Choice("rolle", Role.None);
+        var role = request.Button == "fjern" ? Role.None : request.Choice("rolle", Role.None);
         var changed =
-            role == Role.None && it.Button != "fjern"
-                ? it.At.Words.UnknownButton
+            role == Role.None && request.Button != "fjern"
+                ? request.At.Words.UnknownButton
                 : await person.ChangeRole(
-                    it.Command(),
-                    new(it.Organisation, role),
-                    keepsLeader: !it.By.IsOperator,
+                    request.Command(),
+                    new(request.Organisation, role),
+                    keepsLeader: !request.By.IsOperator,
                     cancellation
                 );
         return changed.Succeeded
-            ? DeskResponse.To($"{it.At.Home}/kolleger", "lagret")
+            ? DeskResponse.To($"{request.At.Home}/kolleger", "lagret")
             : await List(
-                it.At.Words.RefusalOfRole(changed.Refusal) is { } text ? it.With(text) : it.With(changed.Refusal),
+                request.At.Words.RefusalOfRole(changed.Refusal) is { } text
+                    ? request.With(text)
+                    : request.With(changed.Refusal),
                 cancellation
             );
     }

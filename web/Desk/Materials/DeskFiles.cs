@@ -13,17 +13,19 @@ internal sealed class DeskFiles(IGrainFactory grains) : IDeskSection
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages => [new("deskFile", "GET", "/desk/{organisation}/filer/{id}/{navn}", Role.Reader, Show)];
 
-    private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
         int? number = int.TryParse(
-            it.Query[FileUrls.Version],
+            request.Query[FileUrls.Version],
             NumberStyles.None,
             CultureInfo.InvariantCulture,
             out var wanted
         )
             ? wanted
             : null;
-        return it.Id<FileId>() is { } id && await grains.FileQueries.Serve(it.By, id, number, cancellation) is { } file
+        return
+            request.Id<FileId>() is { } id
+            && await grains.FileQueries.Serve(request.By, id, number, cancellation) is { } file
             ? new() { Attached = file }
             : new()
             {

@@ -170,17 +170,17 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     }
 
     /// <summary>Says what is wrong with the files of a form; null if nothing is.</summary>
-    public static string? Error(DeskRequest it) =>
-        it.Text(Wrong).Split(' ', 2) switch
+    public static string? Error(DeskRequest request) =>
+        request.Text(Wrong).Split(' ', 2) switch
         {
             [""] => null,
             [StorageException.Full, _] =>
-                $"{it.At.Words.ServerIsFull}. {it.At.Words.TellTheOperator} {it.At.Words.ChooseAgain(Refused(it))}",
-            [var fault, var name] when Enum.TryParse<FileFault>(fault, out var known) => it.At.Words.WrongFile(
+                $"{request.At.Words.ServerIsFull}. {request.At.Words.TellTheOperator} {request.At.Words.ChooseAgain(Refused(request))}",
+            [var fault, var name] when Enum.TryParse<FileFault>(fault, out var known) => request.At.Words.WrongFile(
                 known,
                 name
             ),
-            _ => it.At.Words.ChooseAgain(Refused(it)),
+            _ => request.At.Words.ChooseAgain(Refused(request)),
         };
 
     /// <summary>The names of the pictures and files that are lost if a form is not handled.</summary>

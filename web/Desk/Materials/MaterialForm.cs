@@ -46,16 +46,16 @@ internal static class MaterialForm
             Field.All<ForWhom>(site.Of),
             stored.Material?.ForWhom.Select(it => $"{it}") ?? []
         );
-        return form.AddEach([kind, forWhom], (it, request) =>
-                it with
+        return form.AddEach([kind, forWhom], (content, request) =>
+                content with
                 {
                     Material = request.Choices<MaterialKind>("slag") is [var chosen]
                         ? new(chosen, request.Choices<ForWhom>("for-hvem"))
                         : null,
                 }
             )
-            .AddEach(links, (it, request) =>
-                it with
+            .AddEach(links, (content, request) =>
+                content with
                 {
                     Media =
                     [

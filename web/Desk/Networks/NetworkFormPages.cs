@@ -89,14 +89,14 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
         return form.Text(NetworkProfileFields.Name, words.TheirName, "navn")
             .Text(NetworkProfileFields.Purpose, isNational ? words.Introduction : words.NetworkPurpose, "formal")
             .Logo(words, profile.Logo, (it, logo) => it with { Logo = logo })
-            .Add(saved is null || (at.By.IsOperator && !isNational) ? kind : null, (it, request) =>
-                it with
+            .Add(saved is null || (at.By.IsOperator && !isNational) ? kind : null, (networkProfile, request) =>
+                networkProfile with
                 {
-                    Kind = request.Choice("slag", it.Kind),
+                    Kind = request.Choice("slag", networkProfile.Kind),
                 }
             )
-            .Add(at.By.IsOperator || !isNational ? period : null, (it, request) =>
-                it with
+            .Add(at.By.IsOperator || !isNational ? period : null, (networkProfile, request) =>
+                networkProfile with
                 {
                     From = DayIn(request, "fra"),
                     To = DayIn(request, "til"),

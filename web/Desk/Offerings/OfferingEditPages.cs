@@ -100,28 +100,28 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         after.Facts.Times.Exceptions.Except(before.Facts.Times.Exceptions).Any(it => it.OnClosedDays == false);
 
     /// <summary>Cancels one date, adds one, gives it another time, or lets it be as usual again.</summary>
-    private async Task<DeskResponse> ChangeDate(DeskRequest it, OfferingView saved, CancellationToken cancellation)
+    private async Task<DeskResponse> ChangeDate(DeskRequest request, OfferingView saved, CancellationToken cancellation)
     {
-        var (answer, reason) = (it.Text("svar"), it.LineOrNull("grunn"));
-        var hasOnlyReason = it.Has("grunn") && HoursForm.IsEmpty(it, "kl-fra", "kl-til");
+        var (answer, reason) = (request.Text("svar"), request.LineOrNull("grunn"));
+        var hasOnlyReason = request.Has("grunn") && HoursForm.IsEmpty(request, "kl-fra", "kl-til");
         answer = answer switch
         {
             "" or "lagre" => hasOnlyReason ? "avlys" : "tid",
             _ => answer,
         };
-        var time = answer == "tid" ? HoursForm.TimesIn(it, "kl-fra", "kl-til") : null;
-        if (HoursForm.Day(it.Line("dato")) is not { } day)
+        var time = answer == "tid" ? HoursForm.TimesIn(request, "kl-fra", "kl-til") : null;
+        if (HoursForm.Day(request.Line("dato")) is not { } day)
         {
-            return await Show(it.With(it.At.Words.NoSuchDay), cancellation);
+            return await Show(request.With(request.At.Words.NoSuchDay), cancellation);
         }
 
         if (answer == "tid" && time is null)
         {
-            return await Show(it.With(it.At.Words.NoSuchTime), cancellation);
+            return await Show(request.With(request.At.Words.NoSuchTime), cancellation);
         }
 
         var house = answer == "likevel" ? saved.Facts.Place.Location?.Centre : null;
-        if (await HostQuestion.Ask(renderer, it, house, $"{it.At.Home}/{Path}/{saved.Id}") is { } aboutHost)
+        if (await HostQuestion.Ask(renderer, request, house, $"{request.At.Home}/{Path}/{saved.Id}") is { } aboutHost)
         {
             return aboutHost;
         }
@@ -141,7 +141,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             "angre" when isOwn => new(saved.Owner, saved.Id, saved.Facts.Times.Without(day)),
             _ => new(saved.Owner, saved.Id, saved.Facts.Times.With(date)),
         };
-        if (await ChangeQuestion.Ask(renderer, it, planned, cancellation) is { } question)
+        if (await ChangeQuestion.Ask(renderer, request, planned, cancellation) is { } question)
         {
             return question;
         }
@@ -149,26 +149,31 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         var done = await (
             answer switch
             {
-                "likevel" => offering.GoOn(it.Command(), [day], goesOn: true, cancellation),
-                "angre" when isOwn => offering.RestoreDate(it.Command(), day, cancellation),
-                _ when time is not null && it.Has("ekstra") => offering.AddTime(it.Command(), day, time, cancellation),
-                _ => offering.ChangeDate(it.Command(), date, cancellation),
+                "likevel" => offering.GoOn(request.Command(), [day], goesOn: true, cancellation),
+                "angre" when isOwn => offering.RestoreDate(request.Command(), day, cancellation),
+                _ when time is not null && request.Has("ekstra") => offering.AddTime(
+                    request.Command(),
+                    day,
+                    time,
+                    cancellation
+                ),
+                _ => offering.ChangeDate(request.Command(), date, cancellation),
             }
         );
         if (!done.Succeeded)
         {
-            return await Show(it.With(done.Refusal), cancellation);
+            return await Show(request.With(done.Refusal), cancellation);
         }
 
         var isClosed =
             answer is "tid" or "angre"
-            && (await ShownClosing.Read(grains, it, day, day, cancellation)).Dates.Any(date =>
+            && (await ShownClosing.Read(grains, request, day, day, cancellation)).Dates.Any(date =>
                 date.Offering!.Id == saved.Id && ShownClosing.IsAffected(date)
             );
         return isClosed
-            ? DeskResponse.To(ShownClosing.AddressOf(it.At, day, day), "lagret-men-stengt")
+            ? DeskResponse.To(ShownClosing.AddressOf(request.At, day, day), "lagret-men-stengt")
             : Back(
-                it,
+                request,
                 answer switch
                 {
                     "angre" => "angret",
@@ -181,117 +186,125 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     }
 
     /// <summary>Notes how many people came on the days that the page lists. An empty field changes nothing.</summary>
-    private async Task<DeskResponse> Count(DeskRequest it, OfferingView saved, CancellationToken cancellation)
+    private async Task<DeskResponse> Count(DeskRequest request, OfferingView saved, CancellationToken cancellation)
     {
         ImmutableArray<OfferingCount> counts =
         [
-            .. from day in (await Load(it, cancellation))?.PastDays ?? []
-            where it.Line(OfferingForm.FieldOf(day)).Length > 0
-            select new OfferingCount(day, it.Number(OfferingForm.FieldOf(day)) ?? -1),
+            .. from day in (await Load(request, cancellation))?.PastDays ?? []
+            where request.Line(OfferingForm.FieldOf(day)).Length > 0
+            select new OfferingCount(day, request.Number(OfferingForm.FieldOf(day)) ?? -1),
         ];
         var done = counts.Any(count => count.People is < 0 or > OfferingForm.MostPeople)
-            ? DeskWords.Unreadable(it.At.Words.NotANumberOfPeople)
-            : await grains.Offering(saved.Id).CountDays(it.Command(), counts, cancellation);
-        return done.Succeeded ? ToPage(it, "lagret") : await Show(it.With(done.Refusal), cancellation);
+            ? DeskWords.Unreadable(request.At.Words.NotANumberOfPeople)
+            : await grains.Offering(saved.Id).CountDays(request.Command(), counts, cancellation);
+        return done.Succeeded ? ToPage(request, "lagret") : await Show(request.With(done.Refusal), cancellation);
     }
 
     /// <summary>Confirms with one tap that all of it is still right.</summary>
-    private async Task<DeskResponse> Check(DeskRequest it, OfferingView saved, CancellationToken cancellation)
+    private async Task<DeskResponse> Check(DeskRequest request, OfferingView saved, CancellationToken cancellation)
     {
-        var done = await grains.Offering(saved.Id).Check(it.Command(), cancellation);
-        return done.Succeeded ? Back(it, "tilbud-stemmer") : await Show(it.With(done.Refusal), cancellation);
+        var done = await grains.Offering(saved.Id).Check(request.Command(), cancellation);
+        return done.Succeeded ? Back(request, "tilbud-stemmer") : await Show(request.With(done.Refusal), cancellation);
     }
 
-    private async Task<DeskResponse> AskToEnd(DeskRequest it, CancellationToken cancellation) =>
-        await Find(it, cancellation) is { State: not OfferingState.Ended } saved
-            ? await renderer.Desk<EndOfferingPage>(it.At, saved)
-            : ToList(it);
+    private async Task<DeskResponse> AskToEnd(DeskRequest request, CancellationToken cancellation) =>
+        await Find(request, cancellation) is { State: not OfferingState.Ended } saved
+            ? await renderer.Desk<EndOfferingPage>(request.At, saved)
+            : ToList(request);
 
     /// <summary>Pauses an offering, publishes it again, ends it, or erases the texts of one that has ended.</summary>
-    private async Task<DeskResponse> Move(DeskRequest it, OfferingView saved, CancellationToken cancellation)
+    private async Task<DeskResponse> Move(DeskRequest request, OfferingView saved, CancellationToken cancellation)
     {
-        var (to, done) = it.Text("til") switch
+        var (to, done) = request.Text("til") switch
         {
             "pause" => (OfferingState.Paused, "tilbud-pause"),
             "publiser" => (OfferingState.Published, "tilbud-publisert"),
             "avslutt" => (OfferingState.Ended, "tilbud-avsluttet"),
-            _ when it.Button == "slett" => (saved.State, "slettet"),
+            _ when request.Button == "slett" => (saved.State, "slettet"),
             _ => (saved.State, "lagret"),
         };
-        if (it.Has(PersonalDataQuestion.Correct))
+        if (request.Has(PersonalDataQuestion.Correct))
         {
-            return DeskResponse.To($"{it.At.Home}/{Path}/{saved.Id}");
+            return DeskResponse.To($"{request.At.Home}/{Path}/{saved.Id}");
         }
 
         // Activities follow the dates only of a published offering.
         var times = to == OfferingState.Published ? saved.Facts.Times : WeeklyTimes.None;
         var isResumed = to == OfferingState.Published && saved.State != to && saved.Facts.MembersOf is null or [];
         PlannedChange planned = new(saved.Owner, saved.Id, times, IsResumed: isResumed);
-        if (await ChangeQuestion.Ask(renderer, it, planned, cancellation) is { } question)
+        if (await ChangeQuestion.Ask(renderer, request, planned, cancellation) is { } question)
         {
             return question;
         }
 
         var moved =
-            it.Button == "slett"
-                ? await grains.Offering(saved.Id).Redact(it.Command(), it.At.Words.ErasedByCentre, cancellation)
-                : await grains.Offering(saved.Id).Move(it.Command(), to, cancellation);
-        return !moved.Succeeded ? await Show(it.With(moved.Refusal), cancellation)
-            : to == OfferingState.Ended ? ToList(it, done)
-            : ToPage(it, done);
+            request.Button == "slett"
+                ? await grains
+                    .Offering(saved.Id)
+                    .Redact(request.Command(), request.At.Words.ErasedByCentre, cancellation)
+                : await grains.Offering(saved.Id).Move(request.Command(), to, cancellation);
+        return !moved.Succeeded ? await Show(request.With(moved.Refusal), cancellation)
+            : to == OfferingState.Ended ? ToList(request, done)
+            : ToPage(request, done);
     }
 
-    private static DeskResponse ToList(DeskRequest it, string? done = null) =>
-        DeskResponse.To($"{it.At.Home}/{Path}", done);
+    private static DeskResponse ToList(DeskRequest request, string? done = null) =>
+        DeskResponse.To($"{request.At.Home}/{Path}", done);
 
-    private static DeskResponse ToPage(DeskRequest it, string done) =>
-        DeskResponse.To($"{it.At.Home}/{Path}/{it.Values["id"]}", done);
+    private static DeskResponse ToPage(DeskRequest request, string done) =>
+        DeskResponse.To($"{request.At.Home}/{Path}/{request.Values["id"]}", done);
 
     /// <summary>Returns to the page with the button.</summary>
-    private static DeskResponse Back(DeskRequest it, string done) =>
-        it.Text("side") switch
+    private static DeskResponse Back(DeskRequest request, string done) =>
+        request.Text("side") switch
         {
-            "oppgaver" => DeskResponse.To(it.At.Home, done),
-            "liste" => ToList(it, done),
-            _ => ToPage(it, done),
+            "oppgaver" => DeskResponse.To(request.At.Home, done),
+            "liste" => ToList(request, done),
+            _ => ToPage(request, done),
         };
 
     /// <summary>The centre's own offering in the path; null for those of others.</summary>
-    private async Task<OfferingView?> Find(DeskRequest it, CancellationToken cancellation) =>
-        it.Id<OfferingId>() is { } id
-        && (await grains.Offering(id).Get(it.By, cancellation)).Value is { } saved
-        && saved.Owner == it.Organisation
+    private async Task<OfferingView?> Find(DeskRequest request, CancellationToken cancellation) =>
+        request.Id<OfferingId>() is { } id
+        && (await grains.Offering(id).Get(request.By, cancellation)).Value is { } saved
+        && saved.Owner == request.Organisation
             ? saved
             : null;
 
-    private async Task<OfferingForm?> Load(DeskRequest it, CancellationToken cancellation)
+    private async Task<OfferingForm?> Load(DeskRequest request, CancellationToken cancellation)
     {
-        if (await Find(it, cancellation) is not { Id: var id } saved)
+        if (await Find(request, cancellation) is not { Id: var id } saved)
         {
-            return it.Values.ContainsKey("id")
+            return request.Values.ContainsKey("id")
                 ? null
                 : OfferingForm
-                    .New(it.At, (await grains.CentreQueries.Shown(it.Organisation, cancellation))?.Profile)
-                    .WithForm(it, await NetworkChoice.Load(it, it.Organisation, stored: null, cancellation));
+                    .New(request.At, (await grains.CentreQueries.Shown(request.Organisation, cancellation))?.Profile)
+                    .WithForm(
+                        request,
+                        await NetworkChoice.Load(request, request.Organisation, stored: null, cancellation)
+                    );
         }
 
-        var now = it.At.Site.Now;
-        var next = Dates(it, now, DaysAhead, MostDates, cancellation);
-        var past = await Dates(it, now.AddDays(-DaysCounted), DaysCounted, int.MaxValue, cancellation);
+        var now = request.At.Site.Now;
+        var next = Dates(request, now, DaysAhead, MostDates, cancellation);
+        var past = await Dates(request, now.AddDays(-DaysCounted), DaysCounted, int.MaxValue, cancellation);
         return new OfferingForm(saved.Facts, saved)
         {
-            Language = it.At.WrittenLanguage,
+            Language = request.At.WrittenLanguage,
             Dates = [.. (await next).Dates.Where(date => date.Offering!.Id == id)],
             Past = [.. past.Dates.Where(date => date.Offering!.Id == id && date.Starts <= now && !date.IsCancelled)],
-        }.WithForm(it, await NetworkChoice.Load(it, it.Organisation, saved.Facts.ShownIn ?? [], cancellation));
+        }.WithForm(
+            request,
+            await NetworkChoice.Load(request, request.Organisation, saved.Facts.ShownIn ?? [], cancellation)
+        );
     }
 
     /// <summary>The dates of the centre's published offerings.</summary>
     private Task<OfferingDays> Dates(
-        DeskRequest it,
+        DeskRequest request,
         DateTimeOffset from,
         int days,
         int most,
         CancellationToken cancellation
-    ) => grains.OfferingQueries.DaysOf(it.By, it.Organisation, from, days, most, cancellation);
+    ) => grains.OfferingQueries.DaysOf(request.By, request.Organisation, from, days, most, cancellation);
 }

@@ -92,9 +92,9 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
     /// <summary>True if the desk asks whether everything is still right.</summary>
     internal bool NeedsCheck(DateOnly today) => Saved is { } saved && NeedsCheck(saved, today);
 
-    internal static bool NeedsCheck(OfferingView it, DateOnly today) =>
-        it.State is OfferingState.Published or OfferingState.Paused
-        && it.IsUncheckedFor(OfferingView.DaysUntilCheck, today);
+    internal static bool NeedsCheck(OfferingView offering, DateOnly today) =>
+        offering.State is OfferingState.Published or OfferingState.Paused
+        && offering.IsUncheckedFor(OfferingView.DaysUntilCheck, today);
 
     /// <summary>True if people agree on a time.</summary>
     internal bool IsOnRequest => Saved is { State: not OfferingState.Draft } && Facts.Times.Times.IsEmpty;
@@ -140,10 +140,10 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
                     Field.All<Facility>(words.Of, names.Of),
                     Facts.Place.Facilities.Select(names.Of)
                 ),
-                (it, typed) =>
-                    it with
+                (facts, typed) =>
+                    facts with
                     {
-                        Place = it.Place with { Facilities = typed.Choices<Facility>("tilgang", names.Of) },
+                        Place = facts.Place with { Facilities = typed.Choices<Facility>("tilgang", names.Of) },
                     }
             )
             .Folded(words.WhoAndHow)
@@ -154,10 +154,10 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
                     Field.All<OfferingAccess>(words.Of, names.Of),
                     names.Of(Facts.Access)
                 ),
-                (it, typed) =>
-                    it with
+                (facts, typed) =>
+                    facts with
                     {
-                        Access = typed.Choices<OfferingAccess>("adgang", names.Of).FirstOrDefault(it.Access),
+                        Access = typed.Choices<OfferingAccess>("adgang", names.Of).FirstOrDefault(facts.Access),
                     }
             )
             .Add(
@@ -242,23 +242,24 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
     internal bool HidesAddress => Facts.Place is { Town: not null, Address: null } && Saved is not null;
 
     /// <summary>What the form says. Dates that differ stay as they are.</summary>
-    /// <param name="it">The form, merged with what others have saved.</param>
+    /// <param name="request">The form, merged with what others have saved.</param>
     /// <param name="isDraft">True if the times may still be missing.</param>
     /// <param name="today">The current day.</param>
-    internal (OfferingFacts? Facts, string? Error) Read(DeskRequest it, bool isDraft, DateOnly today)
+    internal (OfferingFacts? Facts, string? Error) Read(DeskRequest request, bool isDraft, DateOnly today)
     {
-        var (typed, texts, words) = (Form.Bind(it), TextsIn(it), it.At.Words);
-        var (times, hasError) = TimesIn(it);
-        var isOnRequest = it.Has("uten-tider") && (times.IsEmpty || !IsOnRequest);
-        var (first, last) = (HoursForm.Day(it.Line("forste-dag")), HoursForm.Day(it.Line("siste-dag")));
-        var isOnline = it.Has("nett");
+        var (typed, texts, words) = (Form.Bind(request), TextsIn(request), request.At.Words);
+        var (times, hasError) = TimesIn(request);
+        var isOnRequest = request.Has("uten-tider") && (times.IsEmpty || !IsOnRequest);
+        var (first, last) = (HoursForm.Day(request.Line("forste-dag")), HoursForm.Day(request.Line("siste-dag")));
+        var isOnline = request.Has("nett");
         var movesOnline = isOnline && (Saved is null || Facts.Place.Town is not null);
         var town = isOnline ? null : typed.Place.Town ?? (Saved is null ? Facts.Place.Town : null);
         var error =
             texts.IsEmpty ? words.RefusalOf("offering.no_text")
             : hasError && !isOnRequest ? words.NoDayOrTime
             : times.IsEmpty && !isOnRequest && !isDraft ? words.NoDayYet
-            : (first is null && it.Line("forste-dag").Length > 0) || (last is null && it.Line("siste-dag").Length > 0)
+            : (first is null && request.Line("forste-dag").Length > 0)
+            || (last is null && request.Line("siste-dag").Length > 0)
                 ? words.NoSuchDay
             : town is null && !isOnline ? words.NoTownYet
             : null;
@@ -270,7 +271,9 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
         return (
             typed with
             {
-                Kind = it.Choices<OfferingKind>("slag", names.Of) is [var kind, ..] ? kind : KindOf(texts[0].Title),
+                Kind = request.Choices<OfferingKind>("slag", names.Of) is [var kind, ..]
+                    ? kind
+                    : KindOf(texts[0].Title),
                 Texts = texts,
                 Times = isOnRequest
                     ? Facts.Times with
@@ -284,12 +287,12 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
                         Times = times,
                         From = first ?? FirstOfTwoWeeks(times, today),
                         Until = last,
-                        OnHolidays = it.Has("helligdag"),
+                        OnHolidays = request.Has("helligdag"),
                     },
                 Place = typed.Place with
                 {
                     Town = town,
-                    Address = movesOnline || it.Has("skjult") ? null : typed.Place.Address,
+                    Address = movesOnline || request.Has("skjult") ? null : typed.Place.Address,
                 },
 
                 // The page asked whether everything is right, and this is the answer.
@@ -314,13 +317,14 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
             _ => words.NameOfLanguage(language),
         };
 
-    internal static string ValueOf(DayOfWeek it) => SiteWords.Bokmal.Of(it);
+    internal static string ValueOf(DayOfWeek day) => SiteWords.Bokmal.Of(day);
 
     /// <summary>How often a time returns.</summary>
-    internal static string ValueOf(WeeklyTime? it) => names.HowOftenOf(it);
+    internal static string ValueOf(WeeklyTime? time) => names.HowOftenOf(time);
 
     /// <summary>The day of a date in Norway.</summary>
-    internal static DateOnly DayOf(Occurrence it) => DateOnly.FromDateTime(NorwegianDates.Local(it.Starts));
+    internal static DateOnly DayOf(Occurrence occurrence) =>
+        DateOnly.FromDateTime(NorwegianDates.Local(occurrence.Starts));
 
     /// <summary>The field for the number of people on a day.</summary>
     internal static string FieldOf(DateOnly day) => $"antall-{Machine(day)}";
@@ -387,13 +391,13 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
         return index < shown ? group : group with { Fold = index == shown ? words.AnotherTime : Forms.Form.Unplaced };
     }
 
-    internal ImmutableArray<UpdateText> TextsIn(DeskRequest it)
+    internal ImmutableArray<UpdateText> TextsIn(DeskRequest request)
     {
         var typed = Languages
             .Select(language => new UpdateText(
                 language,
-                it.Line($"tittel-{language}"),
-                it.Text($"om-{language}").Trim()
+                request.Line($"tittel-{language}"),
+                request.Text($"om-{language}").Trim()
             ))
             .ToArray();
         var written = typed.Where(text => text.Title.Length + text.Body.Length > 0);
@@ -403,24 +407,27 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
     }
 
     /// <summary>The times in the form. A row without a day and without times is none.</summary>
-    private (ImmutableArray<WeeklyTime> Times, bool HasError) TimesIn(DeskRequest it)
+    private (ImmutableArray<WeeklyTime> Times, bool HasError) TimesIn(DeskRequest request)
     {
         List<WeeklyTime> times = [];
-        for (var index = 0; it.Has($"kl-fra-{index}"); index++)
+        for (var index = 0; request.Has($"kl-fra-{index}"); index++)
         {
-            var days = HoursForm.Days.Where(day => it.Form[$"dag-{index}"].Contains(ValueOf(day))).ToImmutableArray();
+            var days = HoursForm
+                .Days.Where(day => request.Form[$"dag-{index}"].Contains(ValueOf(day)))
+                .ToImmutableArray();
             var (starts, ends) = ($"kl-fra-{index}", $"kl-til-{index}");
-            if (days.IsEmpty && it.Line(starts).Length + it.Line(ends).Length == 0)
+            if (days.IsEmpty && request.Line(starts).Length + request.Line(ends).Length == 0)
             {
                 continue;
             }
 
-            if (days.IsEmpty || HoursForm.TimesIn(it, starts, ends, Facts.Times) is not { } time)
+            if (days.IsEmpty || HoursForm.TimesIn(request, starts, ends, Facts.Times) is not { } time)
             {
                 return ([], true);
             }
 
-            var rhythm = Rhythms.FirstOrDefault(one => it.Form[$"ofte-{index}"].Contains(ValueOf(one))) ?? Rhythms[0];
+            var rhythm = Rhythms.FirstOrDefault(one => request.Form[$"ofte-{index}"].Contains(ValueOf(one)))
+                ?? Rhythms[0];
             times.Add(rhythm with { Days = days, Starts = time.Starts, Ends = time.Ends, Overnight = time.Overnight });
         }
 

@@ -108,34 +108,35 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
     /// Finds the entry that the form is about. Its number alone is not enough, because others can have removed entries before it: the entry still has some of
     /// the fields that the form was based on. If nothing is left of it, somebody removed it, and the form's entry is a new one.
     /// </summary>
-    private static int IndexOf(DeskRequest it, ImmutableArray<HelpEntry> entries)
+    private static int IndexOf(DeskRequest request, ImmutableArray<HelpEntry> entries)
     {
-        var nothing = FieldsOf(null, it.At).Select(Signed).ToHashSet();
-        var fields = it.Text(FormMerge.Base).Split(' ').Except(nothing).ToHashSet();
-        var number = it.Number("nummer") ?? entries.Length;
+        var nothing = FieldsOf(null, request.At).Select(Signed).ToHashSet();
+        var fields = request.Text(FormMerge.Base).Split(' ').Except(nothing).ToHashSet();
+        var number = request.Number("nummer") ?? entries.Length;
         var alike = entries
             .Select(
-                (entry, i) => (Index: i, Same: FieldsOf(entry, it.At).Count(field => fields.Contains(Signed(field))))
+                (entry, i) =>
+                    (Index: i, Same: FieldsOf(entry, request.At).Count(field => fields.Contains(Signed(field))))
             )
             .OrderByDescending(one => one.Same)
             .ThenBy(one => Math.Abs(one.Index - number))
             .FirstOrDefault();
         return alike.Same > 0 ? alike.Index
-            : it.Has(FormMerge.Base) ? entries.Length
+            : request.Has(FormMerge.Base) ? entries.Length
             : Math.Min(number, entries.Length);
 
         static string Signed(Field field) => FormMerge.BaseOf([field]);
     }
 
     /// <summary>Reads an entry; null if it leads nowhere.</summary>
-    private static HelpEntry? Written(DeskRequest it, HelpEntry? old)
+    private static HelpEntry? Written(DeskRequest request, HelpEntry? old)
     {
         List<HelpTarget> targets = [];
         for (var row = 0; row < Targets; row++)
         {
-            if (it.LineOrNull($"til-{row}", 500) is { } typed)
+            if (request.LineOrNull($"til-{row}", 500) is { } typed)
             {
-                if (Target(it.At, typed) is not (var kind, var target))
+                if (Target(request.At, typed) is not (var kind, var target))
                 {
                     return null;
                 }
@@ -143,10 +144,10 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
                 var before = old?.LeadsTo.FirstOrDefault(one => (one.Kind, one.Target) == (kind, target));
                 targets.Add(
                     Written(
-                        it,
+                        request,
                         before ?? new(kind, target, ""),
-                        it.Line($"navn-{row}", 200),
-                        it.Line($"tekst-{row}", 500)
+                        request.Line($"navn-{row}", 200),
+                        request.Line($"tekst-{row}", 500)
                     )
                 );
             }
@@ -154,7 +155,7 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
 
         // The API allows more help than the form has rows.
         return new(
-            it.Lines("ord", HelpEntryFields.Words.MaxLength, HelpEntryFields.Words.MaxItems),
+            request.Lines("ord", HelpEntryFields.Words.MaxLength, HelpEntryFields.Words.MaxItems),
             [.. targets, .. old?.LeadsTo.Skip(Targets) ?? []]
         );
     }
@@ -171,8 +172,8 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
         centre.Id.Value == typed || string.Equals(centre.Profile.Name, typed, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Changes the texts in the language of the interface. A new text is the same in all until somebody writes the others.</summary>
-    private static HelpTarget Written(DeskRequest it, HelpTarget old, string title, string text) =>
-        it.At.Words.Language switch
+    private static HelpTarget Written(DeskRequest request, HelpTarget old, string title, string text) =>
+        request.At.Words.Language switch
         {
             var language when TextsOf(old, language) == (title, text) => old,
             "nn" when old.Title.Length > 0 => old with { TitleInNynorsk = title, TextInNynorsk = text },

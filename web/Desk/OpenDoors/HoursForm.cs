@@ -69,24 +69,25 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
     /// Reads the week from the form: a row for each weekday, one for all workdays that were not changed themselves, the other times, and a new one. Null if a
     /// time is wrong.
     /// </summary>
-    internal WeeklyTimes? Week(DeskRequest it, DateOnly today)
+    internal WeeklyTimes? Week(DeskRequest request, DateOnly today)
     {
         List<WeeklyTime> times = [];
         foreach (var (index, day) in Days.Index())
         {
             var (starts, ends) = ($"{Starts}{index}", $"{Ends}{index}");
-            var isUnchanged = (Time(it.Line(starts)), End(it.Line(ends))) == (TimeOn(day)?.Starts, TimeOn(day)?.Ends);
-            if (index < Workdays && isUnchanged && !IsEmpty(it, AllStart, AllEnd))
+            var isUnchanged =
+                (Time(request.Line(starts)), End(request.Line(ends))) == (TimeOn(day)?.Starts, TimeOn(day)?.Ends);
+            if (index < Workdays && isUnchanged && !IsEmpty(request, AllStart, AllEnd))
             {
                 (starts, ends) = (AllStart, AllEnd);
             }
 
-            if (IsEmpty(it, starts, ends))
+            if (IsEmpty(request, starts, ends))
             {
                 continue;
             }
 
-            if (TimesIn(it, starts, ends, Hours.Week) is not { } time)
+            if (TimesIn(request, starts, ends, Hours.Week) is not { } time)
             {
                 return null;
             }
@@ -101,19 +102,19 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
             }
         }
 
-        var others = Others.Where(other => !it.Form["bort"].Contains(NameOf(other)));
+        var others = Others.Where(other => !request.Form["bort"].Contains(NameOf(other)));
         ImmutableArray<WeeklyTime> all = [.. times, .. others];
 
         // Times that say the same stay grouped as their author had them.
         var week = Hours.Week with
         {
             Times = ByDay(all).SetEquals(ByDay(Hours.Week.Times)) ? Hours.Week.Times : all,
-            OnHolidays = it.Has("helligdag"),
+            OnHolidays = request.Has("helligdag"),
         };
-        week = it.Form["bort"].Contains(Period) ? WithoutPeriod(week, today) : week;
-        return IsEmpty(it, $"{Starts}ny", $"{Ends}ny") ? week
-            : TimesIn(it, $"{Starts}ny", $"{Ends}ny") is { } more
-                ? WithMore(week, more, DaysIn(it), it.Text("ofte"), today)
+        week = request.Form["bort"].Contains(Period) ? WithoutPeriod(week, today) : week;
+        return IsEmpty(request, $"{Starts}ny", $"{Ends}ny") ? week
+            : TimesIn(request, $"{Starts}ny", $"{Ends}ny") is { } more
+                ? WithMore(week, more, DaysIn(request), request.Text("ofte"), today)
             : null;
     }
 
@@ -136,11 +137,9 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
             )
             .Add(Field.Checkbox(words.OnHolidays, "helligdag", Hours.Week.OnHolidays))
             .Folded(words.AboutVisits)
-            .Add(Field.Radios(words.CanOneCome, "besok", Field.All<Visits>(words.Of), $"{Hours.Visits}"), (it, typed) =>
-                it with
-                {
-                    Visits = typed.Choice("besok", it.Visits),
-                }
+            .Add(
+                Field.Radios(words.CanOneCome, "besok", Field.All<Visits>(words.Of), $"{Hours.Visits}"),
+                (hours, typed) => hours with { Visits = typed.Choice("besok", hours.Visits) }
             )
             .Add(
                 Field.Radios(
@@ -157,17 +156,15 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
                     Placeholder = words.FirstVisitExample,
                 }
             )
-            .Add(Field.For(CentreContactFields.Telephone, site.Telephone, "telefon", Hours.Telephone), (it, typed) =>
-                it with
+            .Add(Field.For(CentreContactFields.Telephone, site.Telephone, "telefon", Hours.Telephone), (hours, typed) =>
+                hours with
                 {
                     Telephone = typed.Line("telefon"),
                 }
             )
-            .Add(Field.For(CentreContactFields.Address, words.AddressWithTown, "adresse", Hours.Address), (it, typed) =>
-                it with
-                {
-                    Address = typed.Line("adresse"),
-                }
+            .Add(
+                Field.For(CentreContactFields.Address, words.AddressWithTown, "adresse", Hours.Address),
+                (hours, typed) => hours with { Address = typed.Line("adresse") }
             );
     }
 
@@ -176,10 +173,10 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
         Field.Group(label, Field.Time(words.From, starts, time?.Starts), Field.Time(words.To, ends, time?.Ends));
 
     /// <summary>Names a time by all that it is, so that the form removes no other one that has taken its place.</summary>
-    internal static string NameOf(WeeklyTime it) =>
+    internal static string NameOf(WeeklyTime time) =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{string.Join('+', it.Days)} {Clock(it.Starts)}-{Clock(it.Ends)} {it.Every} {it.OfMonth}"
+            $"{string.Join('+', time.Days)} {Clock(time.Starts)}-{Clock(time.Ends)} {time.Every} {time.OfMonth}"
         );
 
     /// <summary>A time of day as <c>time</c> fields have it.</summary>
@@ -200,9 +197,9 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
     internal const string Period = "periode";
 
     /// <summary>Reads two times of day; null if one is missing or wrong. A night that somebody confirmed in the stored times needs no new answer.</summary>
-    internal static TimeOfDay? TimesIn(DeskRequest it, string starts, string ends, WeeklyTimes? stored = null)
+    internal static TimeOfDay? TimesIn(DeskRequest request, string starts, string ends, WeeklyTimes? stored = null)
     {
-        if (Time(it.Line(starts)) is not { } from || End(it.Line(ends)) is not { } to)
+        if (Time(request.Line(starts)) is not { } from || End(request.Line(ends)) is not { } to)
         {
             return null;
         }
@@ -210,7 +207,8 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
         TimeOfDay plain = new(from, to),
             confirmed = new(from, to, Overnight: true);
         return
-            (plain.LooksLikeSlip && it.Has(Overnight)) || stored?.Times.Any(time => time.TimeOfDay == confirmed) == true
+            (plain.LooksLikeSlip && request.Has(Overnight))
+            || stored?.Times.Any(time => time.TimeOfDay == confirmed) == true
             ? confirmed
             : plain;
     }
@@ -242,8 +240,8 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
     private static TimeOnly? End(string typed) =>
         typed is "24" or "24:00" or "24.00" or "2400" ? TimeOnly.MinValue : Time(typed);
 
-    internal static bool IsEmpty(DeskRequest it, string starts, string ends) =>
-        it.Line(starts).Length == 0 && it.Line(ends).Length == 0;
+    internal static bool IsEmpty(DeskRequest request, string starts, string ends) =>
+        request.Line(starts).Length == 0 && request.Line(ends).Length == 0;
 
     /// <summary>The same answer leaves the hours equal to the stored ones, so that saving only the profile does not count as a check.</summary>
     private static CentreHours WithStepFree(CentreHours hours, DeskRequest typed)
@@ -258,12 +256,12 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
     private static HashSet<(DayOfWeek, WeeklyTime)> ByDay(IEnumerable<WeeklyTime> times) =>
         [.. times.SelectMany(it => it.Days.Select(day => (day, it with { Days = [] })))];
 
-    private static ImmutableArray<DayOfWeek> DaysIn(DeskRequest it) =>
-        it.Text("dag") switch
+    private static ImmutableArray<DayOfWeek> DaysIn(DeskRequest request) =>
+        request.Text("dag") switch
         {
             OnWorkdays => Days[..Workdays],
             OnAllDays => Days,
-            _ => [it.Choice("dag", DayOfWeek.Monday)],
+            _ => [request.Choice("dag", DayOfWeek.Monday)],
         };
 
     private static DateOnly MondayOf(DateOnly day) => day.AddDays(-Days.IndexOf(day.DayOfWeek));

@@ -54,44 +54,51 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
             );
 
     /// <summary>Adds a day or several that differ, or changes some in the list. What colleagues do with other days does not matter.</summary>
-    private async Task<DeskResponse> SaveException(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> SaveException(DeskRequest request, CancellationToken cancellation)
     {
-        if (it.Has(OtherDaysForm.Remove) || it.Has(OtherDaysForm.Widen))
+        if (request.Has(OtherDaysForm.Remove) || request.Has(OtherDaysForm.Widen))
         {
-            return await editor.Saves<ProfilePage, CentreModel>(ProfilePages.Load, ChangeException)(it, cancellation);
+            return await editor.Saves<ProfilePage, CentreModel>(ProfilePages.Load, ChangeException)(
+                request,
+                cancellation
+            );
         }
 
-        var (exception, error) = OtherDaysForm.Read(it);
+        var (exception, error) = OtherDaysForm.Read(request);
         if (exception is null)
         {
-            return await Show(it.With(error), cancellation);
+            return await Show(request.With(error), cancellation);
         }
 
         PlannedChange planned = new(
-            it.Organisation,
+            request.Organisation,
             Added: exception,
-            Overlap: it.Choice(OtherDaysForm.Others, Overlap.Ask)
+            Overlap: request.Choice(OtherDaysForm.Others, Overlap.Ask)
         );
-        if (await ChangeQuestion.Ask(renderer, it, planned, cancellation) is { } question)
+        if (await ChangeQuestion.Ask(renderer, request, planned, cancellation) is { } question)
         {
             return question;
         }
 
         var saved = await grains
-            .Hours(it.Organisation)
-            .AddException(it.Command(), exception, planned.Overlap, cancellation);
+            .Hours(request.Organisation)
+            .AddException(request.Command(), exception, planned.Overlap, cancellation);
         return saved.Succeeded
-            ? await AfterSaving(it, exception, cancellation)
-            : await Show(it, saved.Refusal, cancellation);
+            ? await AfterSaving(request, exception, cancellation)
+            : await Show(request, saved.Refusal, cancellation);
     }
 
     /// <summary>Leads to the page that names what the days affect, if they affect anything.</summary>
-    private async Task<DeskResponse> AfterSaving(DeskRequest it, WeeklyException saved, CancellationToken cancellation)
+    private async Task<DeskResponse> AfterSaving(
+        DeskRequest request,
+        WeeklyException saved,
+        CancellationToken cancellation
+    )
     {
-        var affected = await ShownClosing.Read(grains, it, saved.Date, saved.Last, cancellation);
+        var affected = await ShownClosing.Read(grains, request, saved.Date, saved.Last, cancellation);
         var matters = saved.IsClosing ? !affected.IsEmpty : affected.Dates.Any(ShownClosing.IsAffected);
         return DeskResponse.To(
-            matters ? ShownClosing.AddressOf(it.At, saved.Date, saved.Last) : $"{it.At.Home}/{Path}",
+            matters ? ShownClosing.AddressOf(request.At, saved.Date, saved.Last) : $"{request.At.Home}/{Path}",
             saved.IsClosing ? "stengt" : "lagret"
         );
     }
@@ -119,26 +126,26 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     }
 
     /// <summary>Takes the answer to which of two telephone numbers or addresses is right.</summary>
-    private async Task<DeskResponse> ChooseContact(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> ChooseContact(DeskRequest request, CancellationToken cancellation)
     {
-        ContactChange right = new(it.LineOrNull("riktig-telefon", 40), it.LineOrNull("riktig-adresse", 300));
-        if (it.Has(PersonalDataQuestion.Correct))
+        ContactChange right = new(request.LineOrNull("riktig-telefon", 40), request.LineOrNull("riktig-adresse", 300));
+        if (request.Has(PersonalDataQuestion.Correct))
         {
-            return DeskResponse.To($"{it.At.Home}/{Path}");
+            return DeskResponse.To($"{request.At.Home}/{Path}");
         }
 
-        if (right.Address is { } address && await AskAboutAddress(it, address, cancellation) is { } question)
+        if (right.Address is { } address && await AskAboutAddress(request, address, cancellation) is { } question)
         {
             return question;
         }
 
-        var done = await grains.Hours(it.Organisation).SettleContact(it.Command(), right, cancellation);
+        var done = await grains.Hours(request.Organisation).SettleContact(request.Command(), right, cancellation);
         return done.Succeeded
             ? DeskResponse.To(
-                $"{it.At.Home}/{(it.Text("side") == ProfilePages.Path ? ProfilePages.Path : Path)}",
+                $"{request.At.Home}/{(request.Text("side") == ProfilePages.Path ? ProfilePages.Path : Path)}",
                 "lagret"
             )
-            : await Show(it, done.Refusal, cancellation);
+            : await Show(request, done.Refusal, cancellation);
     }
 
     /// <summary>The page that shows whom another address touches; null if it touches nobody, or was confirmed there.</summary>
@@ -169,11 +176,11 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     }
 
     /// <summary>Confirms with one tap that all of it is still right.</summary>
-    private async Task<DeskResponse> Check(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Check(DeskRequest request, CancellationToken cancellation)
     {
-        var done = await grains.Hours(it.Organisation).Check(it.Command(), cancellation);
+        var done = await grains.Hours(request.Organisation).Check(request.Command(), cancellation);
         return done.Succeeded
-            ? DeskResponse.To($"{it.At.Home}/{Path}", "lagret")
-            : await Show(it, done.Refusal, cancellation);
+            ? DeskResponse.To($"{request.At.Home}/{Path}", "lagret")
+            : await Show(request, done.Refusal, cancellation);
     }
 }

@@ -23,24 +23,27 @@ internal static class OtherDaysForm
     ];
 
     /// <summary>The new exception, or what is wrong with the form. Without a button, as after Enter, it is open if the form has times.</summary>
-    public static (WeeklyException? Exception, string? Error) Read(DeskRequest it)
+    public static (WeeklyException? Exception, string? Error) Read(DeskRequest request)
     {
-        var (words, answer, until) = (it.At.Words, it.Text("svar"), HoursForm.Day(it.Line("dag-til")));
-        if (HoursForm.Day(it.Line("dag-fra")) is not { } date || (until is null && it.Line("dag-til").Length > 0))
+        var (words, answer, until) = (request.At.Words, request.Text("svar"), HoursForm.Day(request.Line("dag-til")));
+        if (
+            HoursForm.Day(request.Line("dag-fra")) is not { } date
+            || (until is null && request.Line("dag-til").Length > 0)
+        )
         {
             return (null, words.NoSuchDay);
         }
 
         var typed = timeFields
-            .Where(field => !HoursForm.IsEmpty(it, field.Starts, field.Ends))
-            .Select(field => HoursForm.TimesIn(it, field.Starts, field.Ends))
+            .Where(field => !HoursForm.IsEmpty(request, field.Starts, field.Ends))
+            .Select(field => HoursForm.TimesIn(request, field.Starts, field.Ends))
             .ToArray();
         ImmutableArray<TimeOfDay> times = [.. typed.OfType<TimeOfDay>()];
         var error =
             answer == "stengt" && typed.Length > 0 ? words.ClosedWithTimes
             : times.Length < typed.Length || (answer == "tider" && times.IsEmpty) ? words.NoSuchTime
             : null;
-        bool? onClosedDays = it.Has(ClosedDays) ? it.Text(ClosedDays) == "ja" : null;
+        bool? onClosedDays = request.Has(ClosedDays) ? request.Text(ClosedDays) == "ja" : null;
         return error is not null
             ? (null, error)
             : (
@@ -49,7 +52,7 @@ internal static class OtherDaysForm
                     until == date ? null : until,
                     times,
                     AsUsual: answer == "vanlig",
-                    Reason: answer == "vanlig" ? null : it.LineOrNull("grunn"),
+                    Reason: answer == "vanlig" ? null : request.LineOrNull("grunn"),
                     OnClosedDays: onClosedDays
                 ),
                 null
@@ -57,14 +60,14 @@ internal static class OtherDaysForm
     }
 
     /// <summary>The times after a button in the list. An exception that a colleague has removed meanwhile stays away.</summary>
-    public static WeeklyTimes Changed(DeskRequest it, WeeklyTimes week) =>
-        week.Exceptions.FirstOrDefault(one => NameOf(one) == it.Text(it.Has(Remove) ? Remove : Widen))
+    public static WeeklyTimes Changed(DeskRequest request, WeeklyTimes week) =>
+        week.Exceptions.FirstOrDefault(one => NameOf(one) == request.Text(request.Has(Remove) ? Remove : Widen))
             is not { } exception
             ? week
-        : it.Has(Remove) ? week.Without(exception.Date, exception.Until)
+        : request.Has(Remove) ? week.Without(exception.Date, exception.Until)
         : week.With(exception with { OnClosedDays = true });
 
     /// <summary>Names an exception by its days.</summary>
-    public static string NameOf(WeeklyException it) =>
-        FormattableString.Invariant($"{it.Date:yyyy-MM-dd}/{it.Last:yyyy-MM-dd}");
+    public static string NameOf(WeeklyException exception) =>
+        FormattableString.Invariant($"{exception.Date:yyyy-MM-dd}/{exception.Last:yyyy-MM-dd}");
 }

@@ -58,18 +58,18 @@ internal sealed class OperationPages(
             new("revokeKey", "POST", "/drift/nokler/{id}", Role.Operator, RevokeKey),
         ];
 
-    private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
         // Earlier releases had the form for closing at this address.
-        if (OrganisationId.TryFrom(it.Query["legg-ned"], out var closing))
+        if (OrganisationId.TryFrom(request.Query["legg-ned"], out var closing))
         {
             return DeskResponse.To(CentreSetupPages.AddressOf(closing));
         }
 
-        var site = it.At.Site;
-        var keys = await CentreSetup.AllKeys(grains, it.By, cancellation);
+        var site = request.At.Site;
+        var keys = await CentreSetup.AllKeys(grains, request.By, cancellation);
         var centres = await Task.WhenAll(
-            site.Centres.Select(centre => CentreSetup.Read(grains, it.By, centre, keys, cancellation))
+            site.Centres.Select(centre => CentreSetup.Read(grains, request.By, centre, keys, cancellation))
         );
         var coordinators = site.NationalNetwork is { } national
             ? await NetworkSetupPages.MembersOf(grains, national.Id, NetworkSetupPages.Coordinator, cancellation)
@@ -77,45 +77,45 @@ internal sealed class OperationPages(
         OperationModel installation = new(
             [.. centres],
             OfPrograms(keys, site.Now),
-            await grains.KeyQueries.Sessions(it.By, cancellation),
-            await Status(it.By, cancellation)
+            await grains.KeyQueries.Sessions(request.By, cancellation),
+            await Status(request.By, cancellation)
         )
         {
             HasCoordinator = coordinators.Any(coordinator =>
                 site.Centres.Any(centre => centre.Id == coordinator.Member)
             ),
-            NewCentre = it.Has("navn") ? IdFor(it, "navn") : null,
-            NewOrganisation = it.Has("organisasjon") ? IdFor(it, "organisasjon") : null,
+            NewCentre = request.Has("navn") ? IdFor(request, "navn") : null,
+            NewOrganisation = request.Has("organisasjon") ? IdFor(request, "organisasjon") : null,
         };
-        return await renderer.Desk<OperationPage>(it.At, installation);
+        return await renderer.Desk<OperationPage>(request.At, installation);
     }
 
-    private async Task<DeskResponse> ShowStatus(DeskRequest it, CancellationToken cancellation) =>
-        await renderer.Desk<OutagePage>(it.At, await Status(it.By, cancellation));
+    private async Task<DeskResponse> ShowStatus(DeskRequest request, CancellationToken cancellation) =>
+        await renderer.Desk<OutagePage>(request.At, await Status(request.By, cancellation));
 
     private async Task<StatusModel> Status(Caller by, CancellationToken cancellation) =>
         new((await grains.StatusQueries.Read(by, cancellation)).Value!, dashboard.IsOn, proxyFaults.Recent);
 
     /// <summary>The typed id of a new organisation or network, or else one derived from its name. It is permanent, so the operator sees it first.</summary>
-    public static string IdFor(DeskRequest it, string name) =>
-        it.LineOrNull("adresse", 64) ?? SiteLinks.Slug(it.Line(name, 200));
+    public static string IdFor(DeskRequest request, string name) =>
+        request.LineOrNull("adresse", 64) ?? SiteLinks.Slug(request.Line(name, 200));
 
     /// <summary>Adds a centre after the operator has seen its id.</summary>
-    private async Task<DeskResponse> AddCentre(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> AddCentre(DeskRequest request, CancellationToken cancellation)
     {
-        var name = it.Line("navn", 200);
-        if (!OrganisationId.TryFrom(IdFor(it, "navn"), out var id))
+        var name = request.Line("navn", 200);
+        if (!OrganisationId.TryFrom(IdFor(request, "navn"), out var id))
         {
-            return await Show(it.With(it.At.Words.NameNeedsLetters), cancellation);
+            return await Show(request.With(request.At.Words.NameNeedsLetters), cancellation);
         }
 
-        if (!it.Has("adresse"))
+        if (!request.Has("adresse"))
         {
-            return await Show(it.With(it.At.Words.CheckTheAddress), cancellation);
+            return await Show(request.With(request.At.Words.CheckTheAddress), cancellation);
         }
 
         CentreProfile profile = new(
-            Kind: it.Has("regionalt") ? CentreKind.Regional : CentreKind.Local,
+            Kind: request.Has("regionalt") ? CentreKind.Regional : CentreKind.Local,
             Name: name,
             Summary: null,
             Place: null,
@@ -125,57 +125,57 @@ internal sealed class OperationPages(
             Values: [],
             Board: null
         );
-        var made = await grains.Centre(id).Put(it.Command(expected: 0), profile, cancellation);
+        var made = await grains.Centre(id).Put(request.Command(expected: 0), profile, cancellation);
         return made.Succeeded
             ? DeskResponse.To($"/desk/{id}/kolleger", "lagret")
-            : await Show(it.With(made.Refusal), cancellation);
+            : await Show(request.With(made.Refusal), cancellation);
     }
 
     /// <summary>Adds a member organisation, which can participate in responses.</summary>
-    private async Task<DeskResponse> AddOrganisation(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> AddOrganisation(DeskRequest request, CancellationToken cancellation)
     {
-        var name = it.Line("organisasjon", 200);
-        if (!OrganisationId.TryFrom(IdFor(it, "organisasjon"), out var id))
+        var name = request.Line("organisasjon", 200);
+        if (!OrganisationId.TryFrom(IdFor(request, "organisasjon"), out var id))
         {
-            return await Show(it.With(it.At.Words.NameNeedsLetters), cancellation);
+            return await Show(request.With(request.At.Words.NameNeedsLetters), cancellation);
         }
 
-        if (!it.Has("adresse"))
+        if (!request.Has("adresse"))
         {
-            return await Show(it.With(it.At.Words.CheckTheAddress), cancellation);
+            return await Show(request.With(request.At.Words.CheckTheAddress), cancellation);
         }
 
-        if (it.At.Site.Names.Values.Contains(name, StringComparer.OrdinalIgnoreCase))
+        if (request.At.Site.Names.Values.Contains(name, StringComparer.OrdinalIgnoreCase))
         {
-            return await Show(it.With(it.At.Words.RefusalOf("precondition.exists")), cancellation);
+            return await Show(request.With(request.At.Words.RefusalOf("precondition.exists")), cancellation);
         }
 
         var kind =
-            it.Text("slag") is var chosen && it.At.Words.OrganisationKinds.Any(it => it.Kind == chosen)
+            request.Text("slag") is var chosen && request.At.Words.OrganisationKinds.Any(it => it.Kind == chosen)
                 ? chosen
                 : "ngo";
         var made = await grains
             .Member(id)
-            .Put(it.Command(expected: 0), new(kind, name, it.LineOrNull("nummer", 20), null), cancellation);
+            .Put(request.Command(expected: 0), new(kind, name, request.LineOrNull("nummer", 20), null), cancellation);
         return made.Succeeded
             ? DeskResponse.To($"/desk/{id}/kolleger", "lagret")
-            : await Show(it.With(made.Refusal), cancellation);
+            : await Show(request.With(made.Refusal), cancellation);
     }
 
     /// <summary>Revokes an API key or a session.</summary>
-    private async Task<DeskResponse> RevokeKey(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> RevokeKey(DeskRequest request, CancellationToken cancellation)
     {
-        if (it.Id<KeyId>() is not { } id)
+        if (request.Id<KeyId>() is not { } id)
         {
             return DeskResponse.To(DeskLinks.Operation);
         }
 
-        var revoked = await grains.ApiKey(id).Revoke(it.Command(), cancellation);
-        return !revoked.Succeeded ? await Show(it.With(revoked.Refusal), cancellation)
-            : id == it.By.Key
+        var revoked = await grains.ApiKey(id).Revoke(request.Command(), cancellation);
+        return !revoked.Succeeded ? await Show(request.With(revoked.Refusal), cancellation)
+            : id == request.By.Key
                 ? DeskResponse.To(DeskLinks.SignIn, "ute") with
                 {
-                    Ended = [.. it.Sessions.Where(session => session.Organisation is null)],
+                    Ended = [.. request.Sessions.Where(session => session.Organisation is null)],
                 }
             : DeskResponse.To(DeskLinks.Operation, "lagret");
     }

@@ -102,10 +102,10 @@ public static partial class EditedTexts
                 .. JsonElement
                     .Parse(json)
                     .EnumerateArray()
-                    .Select(it =>
-                        it.ValueKind == JsonValueKind.Number
-                            ? new EditedPart(it.GetInt32(), null)
-                            : new(null, it.GetString())
+                    .Select(element =>
+                        element.ValueKind == JsonValueKind.Number
+                            ? new EditedPart(element.GetInt32(), null)
+                            : new(null, element.GetString())
                     ),
             ];
         }

@@ -47,9 +47,9 @@ internal sealed class PastingPages : IDeskSection
     /// Converts the field <c>html</c> or <c>tekst</c> to Markdown, or with <c>som=html</c> to HTML for editing. With any other status, the browser keeps the
     /// text without its format.
     /// </summary>
-    private static DeskResponse Convert(DeskRequest it) =>
-        MarkdownIn(it) is { } markdown
-            ? PlainText(it.Line("som") == "html" ? EditedTexts.Html(markdown) : markdown)
+    private static DeskResponse Convert(DeskRequest request) =>
+        MarkdownIn(request) is { } markdown
+            ? PlainText(request.Line("som") == "html" ? EditedTexts.Html(markdown) : markdown)
             : new()
             {
                 Page = "",

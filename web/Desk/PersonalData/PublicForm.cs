@@ -21,8 +21,10 @@ internal sealed record PublicForm(ImmutableArray<PublicText> Texts, ImmutableArr
         Task.FromResult<PublicForm?>(Of([], request.Text("grunn")));
 
     /// <summary>The values of the form's fields with this beginning of their names.</summary>
-    public static IEnumerable<string> FieldsOf(DeskRequest it, string prefix) =>
-        it.Form.Keys.Where(field => field.StartsWith(prefix, StringComparison.Ordinal)).Select(field => it.Text(field));
+    public static IEnumerable<string> FieldsOf(DeskRequest request, string prefix) =>
+        request
+            .Form.Keys.Where(field => field.StartsWith(prefix, StringComparison.Ordinal))
+            .Select(field => request.Text(field));
 
     public static string TextOf(UpdateText text) => $"{text.Title}\n\n{text.Body}";
 }

@@ -56,10 +56,10 @@ internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, 
         return found?.Owner == request.Organisation ? found : null;
     }
 
-    private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation) =>
-        it.Id<PictureId>() is { } id
-        && it.NumberInPath("bredde") is { } width
-        && (await grains.Picture(id).See(it.By, cancellation)).Succeeded
+    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
+        request.Id<PictureId>() is { } id
+        && request.NumberInPath("bredde") is { } width
+        && (await grains.Picture(id).See(request.By, cancellation)).Succeeded
         && await grains.PictureQueries.File(id, width, cancellation) is { } file
             ? new() { File = file.Content, MediaType = "image/jpeg" }
             : new()

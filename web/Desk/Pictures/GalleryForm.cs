@@ -122,11 +122,11 @@ public sealed class GalleryForm
     {
         var words = edit.Request.At.Words;
         var undescribed = Pictures(edit)
-            .FirstOrDefault(it =>
-                it.Id != edit.Picture
-                && it.Caption is ""
-                && AltOf(edit, it.Id) is ""
-                && !edit.Request.Has($"pynt-{it.Id}")
+            .FirstOrDefault(picture =>
+                picture.Id != edit.Picture
+                && picture.Caption is ""
+                && AltOf(edit, picture.Id) is ""
+                && !edit.Request.Has($"pynt-{picture.Id}")
             );
         var number = Rows(edit.Picture).TakeWhile(it => it.Id != undescribed?.Id).Count() + 1;
         return undescribed is null ? null : DeskWords.Unreadable($"{words.Picture} {number}: {words.DescribePicture}");

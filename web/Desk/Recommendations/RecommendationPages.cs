@@ -43,19 +43,19 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
             { Publishes = PublicText },
     ];
 
-    private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
         if (
-            it.Id<UpdateId>() is not { } id
-            || (await grains.Update(id).Get(it.By, cancellation)).Value is not { } report
+            request.Id<UpdateId>() is not { } id
+            || (await grains.Update(id).Get(request.By, cancellation)).Value is not { } report
         )
         {
-            return DeskResponse.To(it.At.Home);
+            return DeskResponse.To(request.At.Home);
         }
 
-        var items = (await grains.Recommendations(id).Get(it.By, cancellation)).Value?.Items ?? [];
+        var items = (await grains.Recommendations(id).Get(request.By, cancellation)).Value?.Items ?? [];
         return await renderer.Desk<RecommendationsPage>(
-            it.At,
+            request.At,
             new RecommendationsModel(
                 report,
                 items,
@@ -68,73 +68,75 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
     }
 
     /// <summary>Adds, corrects or removes one recommendation. The others stay as they are.</summary>
-    private async Task<DeskResponse> Write(DeskRequest it, UpdateId id, CancellationToken cancellation)
+    private async Task<DeskResponse> Write(DeskRequest request, UpdateId id, CancellationToken cancellation)
     {
-        var number = it.Number("nummer");
-        var outcome = it.Has("fjern")
-            ? await grains.Recommendations(id).Remove(it.Command(), number ?? 0, cancellation)
-            : await grains.Recommendations(id).Put(it.Command(), Written(it, number), cancellation);
-        return await After(it, id, outcome, cancellation);
+        var number = request.Number("nummer");
+        var outcome = request.Has("fjern")
+            ? await grains.Recommendations(id).Remove(request.Command(), number ?? 0, cancellation)
+            : await grains.Recommendations(id).Put(request.Command(), Written(request, number), cancellation);
+        return await After(request, id, outcome, cancellation);
     }
 
     /// <summary>Records an answer, or what was seen.</summary>
-    private async Task<DeskResponse> Follow(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Follow(DeskRequest request, CancellationToken cancellation)
     {
-        if (it.Id<UpdateId>() is not { } id || it.NumberInPath("number") is not { } number)
+        if (request.Id<UpdateId>() is not { } id || request.NumberInPath("number") is not { } number)
         {
-            return DeskResponse.To(it.At.Home);
+            return DeskResponse.To(request.At.Home);
         }
 
-        var isAnswer = it.Has(Field("ord", number));
-        if (isAnswer && !Enum.TryParse<ServiceAnswer>(it.Text(Field("svar", number)), out _))
+        var isAnswer = request.Has(Field("ord", number));
+        if (isAnswer && !Enum.TryParse<ServiceAnswer>(request.Text(Field("svar", number)), out _))
         {
-            return await Show(it.With(it.At.Words.WhatIsYourAnswer), cancellation);
+            return await Show(request.With(request.At.Words.WhatIsYourAnswer), cancellation);
         }
 
         RecommendationAnswer answer = new(
-            it.Choice(Field("svar", number), ServiceAnswer.WillNot),
-            it.Text(Field("ord", number), RecommendationAnswerLimits.Text),
-            HoursForm.Day(it.Line(Field("igjen", number)))
+            request.Choice(Field("svar", number), ServiceAnswer.WillNot),
+            request.Text(Field("ord", number), RecommendationAnswerLimits.Text),
+            HoursForm.Day(request.Line(Field("igjen", number)))
         );
         var outcome = isAnswer
-            ? await grains.Recommendations(id).Answer(it.Command(), number, answer, it.ErasesEarlier, cancellation)
+            ? await grains
+                .Recommendations(id)
+                .Answer(request.Command(), number, answer, request.ErasesEarlier, cancellation)
             : await grains
                 .Recommendations(id)
                 .See(
-                    it.Command(),
+                    request.Command(),
                     number,
-                    it.Text(Field("sett", number), CommandTextLimits.Observation),
-                    HoursForm.Day(it.Line(Field("neste", number))),
-                    it.ErasesEarlier,
+                    request.Text(Field("sett", number), CommandTextLimits.Observation),
+                    HoursForm.Day(request.Line(Field("neste", number))),
+                    request.ErasesEarlier,
                     cancellation
                 );
-        return await After(it, id, outcome, cancellation);
+        return await After(request, id, outcome, cancellation);
     }
 
     private async Task<DeskResponse> After(
-        DeskRequest it,
+        DeskRequest request,
         UpdateId id,
         Outcome<RecommendationsView> outcome,
         CancellationToken cancellation
     ) =>
         outcome.Succeeded
-            ? DeskResponse.To($"{it.At.Home}/saker/{id}/anbefalinger", "lagret")
-            : await Show(it.With(outcome.Refusal), cancellation);
+            ? DeskResponse.To($"{request.At.Home}/saker/{id}/anbefalinger", "lagret")
+            : await Show(request.With(outcome.Refusal), cancellation);
 
     /// <summary>A name that a member has means that member.</summary>
-    private static WrittenRecommendation Written(DeskRequest it, int? number)
+    private static WrittenRecommendation Written(DeskRequest request, int? number)
     {
-        var name = it.LineOrNull(Field("tjeneste", number));
-        var member = it
+        var name = request.LineOrNull(Field("tjeneste", number));
+        var member = request
             .At.Site.Names.Where(one => string.Equals(one.Value, name, StringComparison.OrdinalIgnoreCase))
             .Select(one => (OrganisationId?)one.Key)
             .FirstOrDefault();
         return new(
             number,
-            it.Text(Field("tekst", number), WrittenRecommendationLimits.Text),
+            request.Text(Field("tekst", number), WrittenRecommendationLimits.Text),
             member,
             member is null ? name : null,
-            it.ErasesEarlier
+            request.ErasesEarlier
         );
     }
 
@@ -143,17 +145,17 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
         $"{name}-{number?.ToString(CultureInfo.InvariantCulture) ?? New}";
 
     /// <summary>Also while the report is a draft: its recommendations become public with it, and nobody is asked then.</summary>
-    private async Task<PublicForm?> PublicText(DeskRequest it, CancellationToken cancellation)
+    private async Task<PublicForm?> PublicText(DeskRequest request, CancellationToken cancellation)
     {
-        if (it.Has("fjern") || it.Id<UpdateId>() is not { } id)
+        if (request.Has("fjern") || request.Id<UpdateId>() is not { } id)
         {
             return null;
         }
 
-        var known = (await grains.Recommendations(id).Get(it.By, cancellation)).Value?.Items ?? [];
+        var known = (await grains.Recommendations(id).Get(request.By, cancellation)).Value?.Items ?? [];
         return PublicForm.Of(
             [.. known.SelectMany(item => item.History).Select(entry => entry.Text).OfType<string>()],
-            texts.SelectMany(field => PublicForm.FieldsOf(it, field))
+            texts.SelectMany(field => PublicForm.FieldsOf(request, field))
         );
     }
 }

@@ -50,36 +50,37 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
             new($"erasePerson{where}", "POST", $"{home}/innsyn/slett", least, Erase) { NeedsRecentSignIn = true },
         ];
 
-    private Task<DeskResponse> Ask(DeskRequest it) => Search(it, null);
+    private Task<DeskResponse> Ask(DeskRequest request) => Search(request, null);
 
-    private async Task<DeskResponse> Find(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Find(DeskRequest request, CancellationToken cancellation)
     {
-        var found = await Asked(it).Find(Unnamed(it), it.Line("sok"), cancellation);
-        return found.Succeeded ? await Search(it, found.Value) : await Search(it.With(found.Refusal), null);
+        var found = await Asked(request).Find(Unnamed(request), request.Line("sok"), cancellation);
+        return found.Succeeded ? await Search(request, found.Value) : await Search(request.With(found.Refusal), null);
     }
 
-    private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
-        var subject = SubjectIn(it);
-        var data = await Asked(it).Show(Unnamed(it), subject, cancellation);
-        return !data.Succeeded ? await Search(it.With(data.Refusal), null)
+        var subject = SubjectIn(request);
+        var data = await Asked(request).Show(Unnamed(request), subject, cancellation);
+        return !data.Succeeded ? await Search(request.With(data.Refusal), null)
             : (
                 data.Value.Person?.Details?.Name
                 ?? data.Value.Registrations.FirstOrDefault()?.Registration.Details?.Name
             )
                 is not { } name
-                ? DeskResponse.To(Address(it.At))
-            : await renderer.Desk<StoredDataPage>(it.At, new StoredDataModel(name, subject, data.Value));
+                ? DeskResponse.To(Address(request.At))
+            : await renderer.Desk<StoredDataPage>(request.At, new StoredDataModel(name, subject, data.Value));
     }
 
-    private async Task<DeskResponse> Erase(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Erase(DeskRequest request, CancellationToken cancellation)
     {
-        var left = await Asked(it).Erase(it.Command(), SubjectIn(it), cancellation);
+        var left = await Asked(request).Erase(request.Command(), SubjectIn(request), cancellation);
         return left.Refusal?.Code == "request.last_leader"
-                ? await Search(it.With(it.At.Words.RefusalOf("staff.last_leader")), null)
-            : !left.Succeeded ? await Search(it.With(left.Refusal), null)
-            : left.Value is { Person: null, Registrations.IsEmpty: true } ? DeskResponse.To(Address(it.At), "slettet")
-            : await Search(it.With(it.At.Words.SomethingIsLeft), null);
+                ? await Search(request.With(request.At.Words.RefusalOf("staff.last_leader")), null)
+            : !left.Succeeded ? await Search(request.With(left.Refusal), null)
+            : left.Value is { Person: null, Registrations.IsEmpty: true }
+                ? DeskResponse.To(Address(request.At), "slettet")
+            : await Search(request.With(request.At.Words.SomethingIsLeft), null);
     }
 
     /// <summary>The path of the search page.</summary>
@@ -92,19 +93,19 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
             .. subject.Registrations.Select(it => $"{it.Activity}/{it.Id}"),
         ];
 
-    private IRequestsGrain Asked(DeskRequest it) => grains.Requests(it.At.Organisation);
+    private IRequestsGrain Asked(DeskRequest request) => grains.Requests(request.At.Organisation);
 
-    private Task<DeskResponse> Search(DeskRequest it, FoundPeople? found) =>
-        renderer.Desk<FindPersonPage>(it.At, new FindPersonModel(found));
+    private Task<DeskResponse> Search(DeskRequest request, FoundPeople? found) =>
+        renderer.Desk<FindPersonPage>(request.At, new FindPersonModel(found));
 
     /// <summary>A command with a random id. Those of other forms are digests, from which the words could be guessed.</summary>
-    private static Command Unnamed(DeskRequest it) => new(it.By, DeskRequest.NewId("ask"), "desk");
+    private static Command Unnamed(DeskRequest request) => new(request.By, DeskRequest.NewId("ask"), "desk");
 
-    private static DataSubject SubjectIn(DeskRequest it)
+    private static DataSubject SubjectIn(DeskRequest request)
     {
         PersonId? person = null;
         var registrations = ImmutableArray.CreateBuilder<RegistrationPlace>();
-        foreach (var field in it.Form[Ids].Take(MostIds))
+        foreach (var field in request.Form[Ids].Take(MostIds))
         {
             if (PersonId.TryFrom(field, out var id))
             {

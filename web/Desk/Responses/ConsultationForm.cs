@@ -73,8 +73,8 @@ internal static class ConsultationForm
         Form<ConsultationProfile> WithNetwork(Form<ConsultationProfile> others) =>
             others
                 .Folded(Form.Unplaced)
-                .Add(LabelFields.Network(at, networks, profile), (it, typed) =>
-                    it with
+                .Add(LabelFields.Network(at, networks, profile), (consultationProfile, typed) =>
+                    consultationProfile with
                     {
                         Network = LabelFields.NetworkIn(typed),
                     }

@@ -97,23 +97,23 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
             _ => "/ny",
         };
 
-    private async Task<DeskResponse> List(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
-        var own = await All(it, null, it.Organisation, cancellation);
-        if (SearchForm.WordsIn(it) is { Length: > 0 } words)
+        var own = await All(request, null, request.Organisation, cancellation);
+        if (SearchForm.WordsIn(request) is { Length: > 0 } words)
         {
-            return await Search(it, own, words, cancellation);
+            return await Search(request, own, words, cancellation);
         }
 
-        var open = await All(it, ConsultationState.Open, null, cancellation);
-        var found = await All(it, ConsultationState.Discovered, null, cancellation);
+        var open = await All(request, ConsultationState.Open, null, cancellation);
+        var found = await All(request, ConsultationState.Discovered, null, cancellation);
 
         // Lists have no forecast of the sign-off; only the consultation's grain does.
         var active = await Task.WhenAll(
             own.Select(async hearing =>
                 hearing.State == ConsultationState.Closed
                     ? hearing
-                    : (await grains.Consultation(hearing.Id).Get(it.By, cancellation)).Value ?? hearing
+                    : (await grains.Consultation(hearing.Id).Get(request.By, cancellation)).Value ?? hearing
             )
         );
         ConsultationListModel all = new(
@@ -129,12 +129,12 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
                     .OrderBy(hearing => hearing.Deadline),
             ]
         );
-        var leads = await Leads(it.By, all.Others, cancellation);
+        var leads = await Leads(request.By, all.Others, cancellation);
         return await renderer.Desk<ConsultationsPage>(
-            it.At,
+            request.At,
             all with
             {
-                NetworkQuery = NetworkChoice.QueryOf(it),
+                NetworkQuery = NetworkChoice.QueryOf(request),
                 Leads = leads,
             }
         );
@@ -275,7 +275,7 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
 
     /// <summary>A centre's own list has every kind.</summary>
     private Task<ImmutableArray<ConsultationView>> All(
-        DeskRequest it,
+        DeskRequest request,
         ConsultationState? state,
         OrganisationId? centre,
         CancellationToken cancellation
@@ -287,7 +287,7 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
         return AllPages.Read<ConsultationView>(
             (last, limit) =>
                 grains.ConsultationQueries.Select(
-                    it.By,
+                    request.By,
                     state,
                     selection,
                     last is null ? null : new(last.Deadline, last.Id),

@@ -171,16 +171,21 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         CancellationToken cancellation
     ) => runs.IsEmpty ? [] : ChangedParagraphs.Of(await grains.VersionQueries.AsRead(runs, cancellation));
 
-    private async Task<ResponseContact> Contact(DeskRequest it, CancellationToken cancellation)
+    private async Task<ResponseContact> Contact(DeskRequest request, CancellationToken cancellation)
     {
-        var centre = it.At.Site.Centres.FirstOrDefault(one => one.Id == it.Organisation)?.Profile.Contact;
-        var staff = (await grains.PersonQueries.Staff(it.By, it.Organisation, null, AtOnce, cancellation)).Value;
-        var name = staff.IsDefault ? null : staff.FirstOrDefault(one => one.Person == it.By.Person)?.Details?.Name;
+        var centre = request.At.Site.Centres.FirstOrDefault(one => one.Id == request.Organisation)?.Profile.Contact;
+        var staff = (
+            await grains.PersonQueries.Staff(request.By, request.Organisation, null, AtOnce, cancellation)
+        ).Value;
+        var name = staff.IsDefault ? null : staff.FirstOrDefault(one => one.Person == request.By.Person)?.Details?.Name;
         return new(name, centre?.Telephone, centre?.Email);
     }
 
-    private async Task<ImmutableArray<OrganisationId>> Coordinators(DeskRequest it, CancellationToken cancellation) =>
-        it.At.Site.NationalNetwork is { } national
+    private async Task<ImmutableArray<OrganisationId>> Coordinators(
+        DeskRequest request,
+        CancellationToken cancellation
+    ) =>
+        request.At.Site.NationalNetwork is { } national
             ?
             [
                 .. from one in await grains.NetworkQueries.Members(

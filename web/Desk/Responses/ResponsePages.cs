@@ -42,42 +42,42 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         page.Show(request, cancellation);
 
     /// <summary>Moves a section by one place, deletes it or brings it back.</summary>
-    private async Task<DeskResponse> Arrange(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Arrange(DeskRequest request, CancellationToken cancellation)
     {
         if (
-            it.Id<ConsultationId>() is not { } id
-            || it.Number("del") is not { } section
-            || (await grains.Consultation(id).Response(it.By, cancellation)).Value is not { } response
+            request.Id<ConsultationId>() is not { } id
+            || request.Number("del") is not { } section
+            || (await grains.Consultation(id).Response(request.By, cancellation)).Value is not { } response
         )
         {
-            return DeskResponse.To($"{it.At.Home}/svar");
+            return DeskResponse.To($"{request.At.Home}/svar");
         }
 
         var consultation = grains.Consultation(id);
         var numbers = response.Sections.Select(one => one.Number).ToList();
         var place = numbers.IndexOf(section);
-        var arranged = it.Button switch
+        var arranged = request.Button switch
         {
-            "slett" => await consultation.DeleteSection(it.Command(), section, cancellation),
+            "slett" => await consultation.DeleteSection(request.Command(), section, cancellation),
             "opp" when place > 0 => await consultation.MoveSection(
-                it.Command(),
+                request.Command(),
                 section,
                 numbers[place - 1],
                 cancellation
             ),
             "ned" when place >= 0 => await consultation.MoveSection(
-                it.Command(),
+                request.Command(),
                 section,
                 place + 2 < numbers.Count ? numbers[place + 2] : null,
                 cancellation
             ),
-            "hent" => await consultation.MoveSection(it.Command(), section, null, cancellation),
+            "hent" => await consultation.MoveSection(request.Command(), section, null, cancellation),
             "opp" => response,
-            _ => it.At.Words.UnknownButton,
+            _ => request.At.Words.UnknownButton,
         };
         return arranged.Succeeded
-            ? DeskResponse.To($"{it.At.Home}/svar/{id}", it.Button == "slett" ? "del-slettet" : "del-flyttet")
-            : await Show(it.With(arranged.Refusal), cancellation);
+            ? DeskResponse.To($"{request.At.Home}/svar/{id}", request.Button == "slett" ? "del-slettet" : "del-flyttet")
+            : await Show(request.With(arranged.Refusal), cancellation);
     }
 
     private async Task<DeskResponse> ChangeParties(
@@ -93,12 +93,12 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     }
 
     /// <summary>Changes the days of the plan. They are counted back from the deadline, so that they move with it.</summary>
-    private Task<DeskResponse> ChangePlan(DeskRequest it, CancellationToken cancellation) =>
+    private Task<DeskResponse> ChangePlan(DeskRequest request, CancellationToken cancellation) =>
         Step(
-            it,
+            request,
             async consultation =>
             {
-                var found = await consultation.Get(it.By, cancellation);
+                var found = await consultation.Get(request.By, cancellation);
                 if (found.Value is not { } hearing)
                 {
                     return found.Refusal;
@@ -113,7 +113,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                 );
                 return (
                     await consultation.Change(
-                        it.Command(),
+                        request.Command(),
                         null,
                         new(null, null, null, null, null, null, rule),
                         cancellation
@@ -122,7 +122,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
 
                 int Days(string field, int now) =>
                     DateOnly.TryParseExact(
-                        it.Text(field),
+                        request.Text(field),
                         "yyyy-MM-dd",
                         CultureInfo.InvariantCulture,
                         DateTimeStyles.None,
@@ -135,61 +135,66 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         );
 
     /// <summary>Takes the step that the button names. Freezing and signing may lead to a question about personal data first.</summary>
-    private async Task<DeskResponse> Move(DeskRequest it, ConsultationId id, CancellationToken cancellation)
+    private async Task<DeskResponse> Move(DeskRequest request, ConsultationId id, CancellationToken cancellation)
     {
-        if (it.Button is not ("las" or "signering"))
+        if (request.Button is not ("las" or "signering"))
         {
-            return await Take(it, cancellation);
+            return await Take(request, cancellation);
         }
 
-        if (it.Has(PersonalDataQuestion.Correct))
+        if (request.Has(PersonalDataQuestion.Correct))
         {
             var reopened = await grains
                 .Consultation(id)
-                .Reopen(it.Command(), it.At.Words.ReasonForCorrecting, cancellation);
+                .Reopen(request.Command(), request.At.Words.ReasonForCorrecting, cancellation);
             return reopened.Succeeded
-                ? DeskResponse.To(SectionIn(it, id, it.Number("del") ?? 1))
-                : await Show(it.With(reopened.Refusal), cancellation);
+                ? DeskResponse.To(SectionIn(request, id, request.Number("del") ?? 1))
+                : await Show(request.With(reopened.Refusal), cancellation);
         }
 
         ReviewedStep step = new(
-            it.Button == "las" ? LockingStep.Freeze : LockingStep.BeginSigning,
-            FindingQuestions.ConfirmedIn(it)
+            request.Button == "las" ? LockingStep.Freeze : LockingStep.BeginSigning,
+            FindingQuestions.ConfirmedIn(request)
         );
-        var refusal = (await grains.Consultation(id).Advance(it.Command(), step, cancellation)).Refusal;
-        var question = refusal?.Code == "response.findings_open" ? await AskAboutFindings(it, id, cancellation) : null;
-        return question ?? await After(it, id, refusal, cancellation);
+        var refusal = (await grains.Consultation(id).Advance(request.Command(), step, cancellation)).Refusal;
+        var question =
+            refusal?.Code == "response.findings_open" ? await AskAboutFindings(request, id, cancellation) : null;
+        return question ?? await After(request, id, refusal, cancellation);
     }
 
-    private Task<DeskResponse> Take(DeskRequest it, CancellationToken cancellation) =>
+    private Task<DeskResponse> Take(DeskRequest request, CancellationToken cancellation) =>
         Step(
-            it,
+            request,
             async consultation =>
-                it.Button switch
+                request.Button switch
                 {
-                    "ikke" => (await consultation.Decline(it.Command(), it.Organisation, cancellation)).Refusal,
-                    "likevel" => (await consultation.Reconsider(it.Command(), it.Organisation, cancellation)).Refusal,
-                    "slett-overskrift" => (
-                        await consultation.Redact(it.Command(), HeadlineRedaction(it), cancellation)
+                    "ikke" => (
+                        await consultation.Decline(request.Command(), request.Organisation, cancellation)
                     ).Refusal,
-                    "lukk" => (await consultation.Close(it.Command(), cancellation)).Refusal,
-                    "nok" => (await consultation.EndSigning(it.Command(), cancellation)).Refusal,
+                    "likevel" => (
+                        await consultation.Reconsider(request.Command(), request.Organisation, cancellation)
+                    ).Refusal,
+                    "slett-overskrift" => (
+                        await consultation.Redact(request.Command(), HeadlineRedaction(request), cancellation)
+                    ).Refusal,
+                    "lukk" => (await consultation.Close(request.Command(), cancellation)).Refusal,
+                    "nok" => (await consultation.EndSigning(request.Command(), cancellation)).Refusal,
                     "apne" => (
                         await consultation.Reopen(
-                            it.Command(),
-                            it.Line("grunn", CommandTextLimits.ResponseReason),
+                            request.Command(),
+                            request.Line("grunn", CommandTextLimits.ResponseReason),
                             cancellation
                         )
                     ).Refusal,
-                    "forkast-fil" => (await consultation.DiscardFile(it.Command(), cancellation)).Refusal,
+                    "forkast-fil" => (await consultation.DiscardFile(request.Command(), cancellation)).Refusal,
                     "gi-opp" => (
                         await consultation.Abandon(
-                            it.Command(),
-                            it.Line("grunn", CommandTextLimits.ResponseReason),
+                            request.Command(),
+                            request.Line("grunn", CommandTextLimits.ResponseReason),
                             cancellation
                         )
                     ).Refusal,
-                    _ => it.At.Words.UnknownButton,
+                    _ => request.At.Words.UnknownButton,
                 },
             cancellation
         );
@@ -199,18 +204,18 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
 
     /// <summary>Asks about the unconfirmed findings in the sections; null if none are left.</summary>
     private async Task<DeskResponse?> AskAboutFindings(
-        DeskRequest it,
+        DeskRequest request,
         ConsultationId id,
         CancellationToken cancellation
     )
     {
         var consultation = grains.Consultation(id);
-        var findings = (await consultation.Findings(it.By, false, 0, AtOnce, cancellation))
+        var findings = (await consultation.Findings(request.By, false, 0, AtOnce, cancellation))
             .OrEmpty()
             .RemoveAll(one => one.Section is null);
         if (
             findings is not [{ Section: { } first }, ..]
-            || (await consultation.Response(it.By, cancellation)).Value is not { } response
+            || (await consultation.Response(request.By, cancellation)).Value is not { } response
         )
         {
             return null;
@@ -226,14 +231,14 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             Title = response.Sections.FirstOrDefault(one => one.Number == finding.Section)?.Title,
             Link =
                 finding.Section is { } section && response.WritableSections.Contains(section)
-                    ? SectionIn(it, id, section)
+                    ? SectionIn(request, id, section)
                     : null,
         });
-        var fields = it
+        var fields = request
             .Form.Where(field => field.Key is not ("del" or PersonalDataQuestion.Confirmed))
             .Append(new("del", first.ToString(CultureInfo.InvariantCulture)));
         PersonalDataQuestion question = new(
-            it.Path,
+            request.Path,
             [.. fields],
             [.. passages],
             [.. findings.Select(finding => finding.Id.Value)]
@@ -242,29 +247,32 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             IsStep = true,
             CanBeConfirmed = findings.All(finding => finding.CanBeConfirmed),
         };
-        return (await renderer.Desk<PersonalDataPage>(it.At, question)) with
+        return (await renderer.Desk<PersonalDataPage>(request.At, question)) with
         {
             Status = StatusCodes.Status422UnprocessableEntity,
         };
     }
 
-    private static string SectionIn(DeskRequest it, ConsultationId id, int section) =>
-        string.Create(CultureInfo.InvariantCulture, $"{it.At.Home}/svar/{id}/del/{section}");
+    private static string SectionIn(DeskRequest request, ConsultationId id, int section) =>
+        string.Create(CultureInfo.InvariantCulture, $"{request.At.Home}/svar/{id}/del/{section}");
 
     /// <summary>Confirms that a finding may be published.</summary>
-    private async Task<DeskResponse> ConfirmFinding(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> ConfirmFinding(DeskRequest request, CancellationToken cancellation)
     {
         var shown = await Step(
-            it,
+            request,
             async consultation =>
-                it.Id<FindingId>("finding") is { } finding
-                    ? (await consultation.ConfirmFinding(it.Command(), finding, cancellation)).Refusal
+                request.Id<FindingId>("finding") is { } finding
+                    ? (await consultation.ConfirmFinding(request.Command(), finding, cancellation)).Refusal
                     : null,
             cancellation
         );
-        return shown.RedirectTo is not null && it.Number("del") is { } section
+        return shown.RedirectTo is not null && request.Number("del") is { } section
             ? DeskResponse.To(
-                string.Create(CultureInfo.InvariantCulture, $"{it.At.Home}/svar/{it.Values["id"]}/del/{section}"),
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{request.At.Home}/svar/{request.Values["id"]}/del/{section}"
+                ),
                 "lagret"
             )
             : shown;
@@ -313,72 +321,72 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         );
 
     /// <summary>Saves the authority's receipt and the outcome of each proposal.</summary>
-    private Task<DeskResponse> KeepReceipt(DeskRequest it, CancellationToken cancellation) =>
+    private Task<DeskResponse> KeepReceipt(DeskRequest request, CancellationToken cancellation) =>
         Step(
-            it,
+            request,
             async consultation =>
             {
                 var points =
-                    from field in it.Form.Keys
+                    from field in request.Form.Keys
                     where field.StartsWith("punkt-", StringComparison.Ordinal)
                     let number = field["punkt-".Length..]
-                    let asked = it.Line(field, OutcomePointLimits.Asked)
+                    let asked = request.Line(field, OutcomePointLimits.Asked)
                     where asked.Length > 0
                     select new OutcomePoint(
                         asked,
-                        it.Choice($"utfall-{number}", OutcomeOfPoint.None),
-                        it.TextOrNull($"merknad-{number}", OutcomePointLimits.Note)
+                        request.Choice($"utfall-{number}", OutcomeOfPoint.None),
+                        request.TextOrNull($"merknad-{number}", OutcomePointLimits.Note)
                     );
 
                 // The form that says that it was sent has no fields, and must clear none.
-                var address = it.Has("adresse") ? it.Address("adresse") ?? "" : null;
+                var address = request.Has("adresse") ? request.Address("adresse") ?? "" : null;
                 SubmissionChange change = new(
                     Channel: null,
-                    it.LineOrNull("kvittering", SubmissionChangeLimits.Receipt),
+                    request.LineOrNull("kvittering", SubmissionChangeLimits.Receipt),
                     Reference: null,
                     address
                 )
                 {
-                    Outcome = PublicForm.FieldsOf(it, "punkt-").Any() ? [.. points] : null,
-                    SentAt = it.Button == "sendt" ? it.At.Site.Now : null,
-                    SentFile = it.LineOrNull("filhash") is { } hash ? new FileHash(hash) : null,
-                    ErasesEarlier = it.ErasesEarlier,
+                    Outcome = PublicForm.FieldsOf(request, "punkt-").Any() ? [.. points] : null,
+                    SentAt = request.Button == "sendt" ? request.At.Site.Now : null,
+                    SentFile = request.LineOrNull("filhash") is { } hash ? new FileHash(hash) : null,
+                    ErasesEarlier = request.ErasesEarlier,
                 };
-                return (await consultation.ChangeSubmission(it.Command(), null, change, cancellation)).Refusal;
+                return (await consultation.ChangeSubmission(request.Command(), null, change, cancellation)).Refusal;
             },
             cancellation
         );
 
     /// <summary>Returns the response as a Word document; after submission, the submitted file.</summary>
-    private async Task<DeskResponse> File(DeskRequest it, ConsultationId id, CancellationToken cancellation)
+    private async Task<DeskResponse> File(DeskRequest request, ConsultationId id, CancellationToken cancellation)
     {
-        var submitted = await grains.Consultation(id).SubmittedFile(it.By, cancellation);
+        var submitted = await grains.Consultation(id).SubmittedFile(request.By, cancellation);
         var file = submitted.Succeeded
             ? submitted
-            : await grains.Consultation(id).Export(it.By, ResponseFormat.Docx, cancellation);
+            : await grains.Consultation(id).Export(request.By, ResponseFormat.Docx, cancellation);
         return file.Succeeded
             ? DeskResponse.Word(file.Value.Content) with
             {
                 FileName = $"{SiteLinks.Slug(file.Value.Title)}.docx",
             }
-            : DeskResponse.To($"{it.At.Home}/svar");
+            : DeskResponse.To($"{request.At.Home}/svar");
     }
 
     /// <summary>Returns the response as a page that prints as a letter.</summary>
-    private async Task<DeskResponse> Letter(DeskRequest it, CancellationToken cancellation) =>
-        it.Id<ConsultationId>() is { } id
-        && (await grains.Consultation(id).Export(it.By, ResponseFormat.Html, cancellation)).Value is { } file
-            ? DeskResponse.ToPrint([file.Content], $"{it.At.Home}/svar/{id}", it.At.Words)
-            : DeskResponse.To($"{it.At.Home}/svar");
+    private async Task<DeskResponse> Letter(DeskRequest request, CancellationToken cancellation) =>
+        request.Id<ConsultationId>() is { } id
+        && (await grains.Consultation(id).Export(request.By, ResponseFormat.Html, cancellation)).Value is { } file
+            ? DeskResponse.ToPrint([file.Content], $"{request.At.Home}/svar/{id}", request.At.Words)
+            : DeskResponse.To($"{request.At.Home}/svar");
 
     private async Task<DeskResponse> Step(
-        DeskRequest it,
+        DeskRequest request,
         Func<IConsultationGrain, Task<Refusal?>> take,
         CancellationToken cancellation
     ) =>
-        it.Id<ConsultationId>() is { } id
-            ? await After(it, id, await take(grains.Consultation(id)), cancellation)
-            : it.ToSection();
+        request.Id<ConsultationId>() is { } id
+            ? await After(request, id, await take(grains.Consultation(id)), cancellation)
+            : request.ToSection();
 
     private Task<DeskResponse> After(
         DeskRequest request,
@@ -395,14 +403,14 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         );
 
     /// <summary>What became of a response's proposals. The authority's receipt stays with the participants.</summary>
-    private async Task<PublicForm?> Public(DeskRequest it, CancellationToken cancellation)
+    private async Task<PublicForm?> Public(DeskRequest request, CancellationToken cancellation)
     {
-        var stored = it.Id<ConsultationId>() is { } id
-            ? (await grains.Consultation(id).Submission(it.By, cancellation)).Value
+        var stored = request.Id<ConsultationId>() is { } id
+            ? (await grains.Consultation(id).Submission(request.By, cancellation)).Value
             : null;
         return PublicForm.Of(
             [.. stored?.Outcome.Select(point => $"{point.Asked}\n{point.Note}") ?? []],
-            [.. PublicForm.FieldsOf(it, "punkt-"), .. PublicForm.FieldsOf(it, "merknad-")]
+            [.. PublicForm.FieldsOf(request, "punkt-"), .. PublicForm.FieldsOf(request, "merknad-")]
         );
     }
 }

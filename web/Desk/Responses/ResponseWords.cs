@@ -198,9 +198,9 @@ internal static class ResponseWords
 
         /// <summary>Returns the progress of sign-off, e.g. "3 av 5 har signert, 2 dager igjen"; empty outside of it.</summary>
         public string HowFar(ConsultationView hearing) =>
-            hearing is { Response: ResponseState.Signing or ResponseState.Ready, Forecast: { Signatures: { } signatures } it }
-                ? $"{signatures} {words["av", "av", "of"]} {it.Centres} {words["har signert", "har signert", "signed"]}"
-                    + (HasCountdown(hearing) ? $", {words.DaysLeft(it.DaysLeft)}." : ".")
+            hearing is { Response: ResponseState.Signing or ResponseState.Ready, Forecast: { Signatures: { } signatures } forecast }
+                ? $"{signatures} {words["av", "av", "of"]} {forecast.Centres} {words["har signert", "har signert", "signed"]}"
+                    + (HasCountdown(hearing) ? $", {words.DaysLeft(forecast.DaysLeft)}." : ".")
                 : "";
     }
 

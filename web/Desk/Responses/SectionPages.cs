@@ -70,8 +70,8 @@ public sealed record SectionModel(ConsultationView Hearing, ResponseView Respons
                 }
             )
             .Folded(at.Words.WhoWrites)
-            .Add(ChoosesWriters ? writers : null, (it, typed) =>
-                it with
+            .Add(ChoosesWriters ? writers : null, (text, typed) =>
+                text with
                 {
                     Contributors =
                     [
@@ -177,68 +177,68 @@ internal sealed class SectionPages(
         return seen.Succeeded ? DeskResponse.To(request.Path) : await Page(request.At.With(seen.Refusal), shown);
     }
 
-    private async Task<DeskResponse> Propose(DeskRequest it, SectionModel shown, CancellationToken cancellation)
+    private async Task<DeskResponse> Propose(DeskRequest request, SectionModel shown, CancellationToken cancellation)
     {
         var consultation = grains.Consultation(shown.Hearing.Id);
-        var basedOn = it.Number("fra-versjon") ?? 0;
-        var before = await consultation.SectionAt(it.By, shown.Number, basedOn, cancellation);
-        var proposal = shown.Form[TextField].Read(it).NormalizeLeniently();
+        var basedOn = request.Number("fra-versjon") ?? 0;
+        var before = await consultation.SectionAt(request.By, shown.Number, basedOn, cancellation);
+        var proposal = shown.Form[TextField].Read(request).NormalizeLeniently();
         if (!before.Succeeded || MinimalEdit.Between(before.Value.Text, proposal) is not { } change)
         {
             return await Page(
-                before.Succeeded ? it.At.With(it.At.Words.NothingChanged) : it.At.With(before.Refusal),
+                before.Succeeded ? request.At.With(request.At.Words.NothingChanged) : request.At.With(before.Refusal),
                 shown
             );
         }
 
         var proposed = await consultation.Propose(
-            it.Command(),
+            request.Command(),
             shown.Number,
             new(basedOn, change.From, change.To, change.Text),
             cancellation
         );
         return proposed.Succeeded
-            ? DeskResponse.To(JointTextPage.AddressOf(it, shown.Hearing.Id), "foreslatt")
-            : await Page(it.At.With(proposed.Refusal), shown);
+            ? DeskResponse.To(JointTextPage.AddressOf(request, shown.Hearing.Id), "foreslatt")
+            : await Page(request.At.With(proposed.Refusal), shown);
     }
 
-    private async Task<SectionModel?> Find(DeskRequest it, CancellationToken cancellation) =>
-        it.Id<ConsultationId>() is { } id && it.NumberInPath("del") is > 0 and var number
-            ? await Find(it, id, number, cancellation)
+    private async Task<SectionModel?> Find(DeskRequest request, CancellationToken cancellation) =>
+        request.Id<ConsultationId>() is { } id && request.NumberInPath("del") is > 0 and var number
+            ? await Find(request, id, number, cancellation)
             : null;
 
     private async Task<SectionModel?> Find(
-        DeskRequest it,
+        DeskRequest request,
         ConsultationId id,
         int number,
         CancellationToken cancellation
     )
     {
         var consultation = grains.Consultation(id);
-        var hearing = await consultation.Get(it.By, cancellation);
-        var response = await consultation.Response(it.By, cancellation);
+        var hearing = await consultation.Get(request.By, cancellation);
+        var response = await consultation.Response(request.By, cancellation);
         if (!hearing.Succeeded || !response.Succeeded)
         {
             return null;
         }
 
-        var section = (await consultation.Section(it.By, number, cancellation)).Value;
+        var section = (await consultation.Section(request.By, number, cancellation)).Value;
         if (section is null)
         {
             return number == response.Value.Sections.Length + response.Value.Deleted.Length + 1
-                ? new SectionModel(hearing.Value, response.Value, number, Section: null).WithForm(it.At)
+                ? new SectionModel(hearing.Value, response.Value, number, Section: null).WithForm(request.At)
                 : null;
         }
 
         var writing = response.Value.WritableSections.Contains(number)
-            ? await grains.SectionWriters(id, number).Come(it.Organisation, it.By.Key, cancellation)
+            ? await grains.SectionWriters(id, number).Come(request.Organisation, request.By.Key, cancellation)
             : [];
-        var waiting = it.At.MayEdit
-            ? (await consultation.WaitingFor(it.By, it.Organisation, cancellation)).Value
+        var waiting = request.At.MayEdit
+            ? (await consultation.WaitingFor(request.By, request.Organisation, cancellation)).Value
             : null;
         var findings =
             response.Value.OpenFindings > 0
-                ? (await consultation.Findings(it.By, false, 0, Most, cancellation)).Value
+                ? (await consultation.Findings(request.By, false, 0, Most, cancellation)).Value
                 : [];
         return new SectionModel(hearing.Value, response.Value, number, section)
         {
@@ -252,7 +252,7 @@ internal sealed class SectionPages(
                         .Where(finding => finding.Section == number && finding.Part is { IsTitle: false })
                         .OrderBy(finding => finding.Part!.From),
                 ],
-        }.WithForm(it.At);
+        }.WithForm(request.At);
     }
 
     private async Task<DeskResponse> Page(DeskContext at, SectionModel shown) =>

@@ -13,15 +13,15 @@ internal sealed class SectionVersions(IGrainFactory grains) : IWrittenTogether
     public string Kind => Name;
 
     /// <summary>Finds a section. For the lead and for those who write it.</summary>
-    public async Task<VersionedText?> Find(DeskRequest it, CancellationToken cancellation)
+    public async Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation)
     {
-        if (it.Id<ConsultationId>() is not { } id || !int.TryParse(it.Values["del"], out var number))
+        if (request.Id<ConsultationId>() is not { } id || !int.TryParse(request.Values["del"], out var number))
         {
             return null;
         }
 
         var consultation = grains.Consultation(id);
-        var response = (await consultation.Response(it.By, cancellation)).Value;
+        var response = (await consultation.Response(request.By, cancellation)).Value;
         if (response?.Sections.Concat(response.Deleted).FirstOrDefault(one => one.Number == number) is not { } section)
         {
             return null;
@@ -32,7 +32,7 @@ internal sealed class SectionVersions(IGrainFactory grains) : IWrittenTogether
             return null;
         }
 
-        return new(section.Title, $"{it.At.Home}/svar/{id}/del/{number}", section.Version)
+        return new(section.Title, $"{request.At.Home}/svar/{id}/del/{number}", section.Version)
         {
             // While the parties answer, a correction goes through the form that says who must answer again.
             IsOpen = response.WritableSections.Contains(number) && !response.IsAsking,
@@ -41,7 +41,7 @@ internal sealed class SectionVersions(IGrainFactory grains) : IWrittenTogether
                 var last = (int)Math.Min(before - 1, section.Version);
                 return (
                     await consultation.SectionVersions(
-                        it.By,
+                        request.By,
                         number,
                         Math.Max(0, last - limit),
                         Math.Min(limit, last),
@@ -57,13 +57,13 @@ internal sealed class SectionVersions(IGrainFactory grains) : IWrittenTogether
                     ));
             },
             Read = async version =>
-                (await consultation.SectionAt(it.By, number, (int)version, cancellation)).Value is not { } then
+                (await consultation.SectionAt(request.By, number, (int)version, cancellation)).Value is not { } then
                 || IsErased(then)
                     ? null
                     : new(
                         [
-                            Field.Line(it.At.Words.Title, "tittel", then.Section.Title),
-                            Field.Text(it.At.Words.Text, "tekst", then.Text),
+                            Field.Line(request.At.Words.Title, "tittel", then.Section.Title),
+                            Field.Text(request.At.Words.Text, "tekst", then.Text),
                         ],
                         async (command, expected) =>
                             (

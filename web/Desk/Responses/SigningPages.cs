@@ -44,18 +44,19 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
     }
 
     /// <summary>The verdict on the text that was read: the form has the hash of each section.</summary>
-    private static GivenVerdict VerdictIn(DeskRequest it)
+    private static GivenVerdict VerdictIn(DeskRequest request)
     {
         ImmutableArray<int> except =
         [
-            .. it.Form["unntatt"]
+            .. request
+                .Form["unntatt"]
                 .Select(number =>
                     int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var section) ? section : 0
                 ),
         ];
         ImmutableArray<ReadSection> read =
         [
-            .. from field in it.Form
+            .. from field in request.Form
             where
                 field.Key.StartsWith("lest-", StringComparison.Ordinal)
                 && int.TryParse(field.Key["lest-".Length..], NumberStyles.None, CultureInfo.InvariantCulture, out _)
@@ -64,18 +65,18 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
                 field.Value.ToString()
             ),
         ];
-        var words = it.TextOrNull("ord");
-        var verdict = it.Choice("svar", Verdict.None) switch
+        var words = request.TextOrNull("ord");
+        var verdict = request.Choice("svar", Verdict.None) switch
         {
             Verdict.Dissent when words is null => Verdict.Abstain,
             var chosen => chosen,
         };
         return new(verdict, except, words, read)
         {
-            Title = it.Form["overskrift"],
-            Issuer = it.Form["avis"],
-            Reference = it.Form["saksnummer"],
-            Confirmed = FindingQuestions.ConfirmedIn(it),
+            Title = request.Form["overskrift"],
+            Issuer = request.Form["avis"],
+            Reference = request.Form["saksnummer"],
+            Confirmed = FindingQuestions.ConfirmedIn(request),
         };
     }
 }

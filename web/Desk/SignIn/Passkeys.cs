@@ -27,30 +27,31 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
     private static readonly PasskeyOwner anybody = new("");
 
     /// <summary>Starts the registration of a passkey for the signed-in caller.</summary>
-    public async Task<PasskeyChallenge> AskToMake(DeskRequest it, string person, CancellationToken cancellation)
+    public async Task<PasskeyChallenge> AskToMake(DeskRequest request, string person, CancellationToken cancellation)
     {
         PasskeyUserEntity user = new()
         {
-            Id = HandleOf(it.By),
-            Name = $"{person}, {it.At.Name}",
+            Id = HandleOf(request.By),
+            Name = $"{person}, {request.At.Name}",
             DisplayName = person,
         };
-        var made = await Handler(it.At, await Of(it.By, cancellation)).MakeCreationOptionsAsync(user, Request(it.At));
+        var made = await Handler(request.At, await Of(request.By, cancellation))
+            .MakeCreationOptionsAsync(user, Request(request.At));
         return await Asked(made.AttestationState!, made.CreationOptionsJson, cancellation);
     }
 
     /// <summary>Verifies and stores a new passkey, and returns its key id; null if the device's response is invalid.</summary>
-    public async Task<KeyId?> Keep(DeskRequest it, CancellationToken cancellation)
+    public async Task<KeyId?> Keep(DeskRequest request, CancellationToken cancellation)
     {
-        var challenge = await grains.SignInAttempt(it.Text("forsok")).End(cancellation);
+        var challenge = await grains.SignInAttempt(request.Text("forsok")).End(cancellation);
         var result = challenge is null
             ? null
-            : await Handler(it.At, [])
+            : await Handler(request.At, [])
                 .PerformAttestationAsync(
                     new()
                     {
-                        HttpContext = Request(it.At),
-                        CredentialJson = it.Text("svar"),
+                        HttpContext = Request(request.At),
+                        CredentialJson = request.Text("svar"),
                         AttestationState = challenge,
                     }
                 );
@@ -59,23 +60,23 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
             && (
                 await grains
                     .ApiKey(KeyOf(passkey.CredentialId))
-                    .AddPasskey(it.Command(), DeviceNames.Of(it.Device), Write(passkey), cancellation)
+                    .AddPasskey(request.Command(), DeviceNames.Of(request.Device), Write(passkey), cancellation)
             ).Succeeded
             ? KeyOf(passkey.CredentialId)
             : null;
     }
 
     /// <summary>Starts a sign-in with a passkey.</summary>
-    /// <param name="it">The request.</param>
+    /// <param name="request">The request.</param>
     /// <param name="allowed">The passkeys to choose from; empty for any that the device has for this site.</param>
     /// <param name="cancellation">Cancels the call.</param>
     public async Task<PasskeyChallenge> Ask(
-        DeskRequest it,
+        DeskRequest request,
         ImmutableArray<UserPasskeyInfo> allowed,
         CancellationToken cancellation
     )
     {
-        var made = await Handler(it.At, allowed).MakeRequestOptionsAsync(anybody, Request(it.At));
+        var made = await Handler(request.At, allowed).MakeRequestOptionsAsync(anybody, Request(request.At));
         return await Asked(made.AssertionState!, made.RequestOptionsJson, cancellation);
     }
 
@@ -90,11 +91,11 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
     }
 
     /// <summary>Returns the id of a presented passkey if it was removed here; null if it is valid, or the response is unreadable.</summary>
-    public async Task<string?> Removed(DeskRequest it, CancellationToken cancellation)
+    public async Task<string?> Removed(DeskRequest request, CancellationToken cancellation)
     {
         try
         {
-            using var response = JsonDocument.Parse(it.Text("svar"));
+            using var response = JsonDocument.Parse(request.Text("svar"));
             return
                 response.RootElement.GetProperty("id").GetString() is { } id
                 && Base64Url.IsValid(id)
@@ -109,17 +110,17 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
     }
 
     /// <summary>Verifies a sign-in and returns the passkey's key id; null if the device's response is invalid.</summary>
-    public async Task<KeyId?> Verify(DeskRequest it, CancellationToken cancellation)
+    public async Task<KeyId?> Verify(DeskRequest request, CancellationToken cancellation)
     {
-        var challenge = await grains.SignInAttempt(it.Text("forsok")).End(cancellation);
+        var challenge = await grains.SignInAttempt(request.Text("forsok")).End(cancellation);
         var result = challenge is null
             ? null
-            : await Handler(it.At, [])
+            : await Handler(request.At, [])
                 .PerformAssertionAsync(
                     new()
                     {
-                        HttpContext = Request(it.At),
-                        CredentialJson = it.Text("svar"),
+                        HttpContext = Request(request.At),
+                        CredentialJson = request.Text("svar"),
                         AssertionState = challenge,
                     }
                 );
@@ -141,31 +142,31 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
                 : RandomNumberGenerator.GetBytes(32)
         );
 
-    internal static string Write(UserPasskeyInfo it) =>
+    internal static string Write(UserPasskeyInfo info) =>
         JsonSerializer.Serialize(
             new StoredPasskey(
-                Base64Url.EncodeToString(it.CredentialId),
-                Base64Url.EncodeToString(it.PublicKey),
-                it.CreatedAt,
-                it.SignCount,
-                it.IsUserVerified,
-                it.IsBackupEligible,
-                it.IsBackedUp
+                Base64Url.EncodeToString(info.CredentialId),
+                Base64Url.EncodeToString(info.PublicKey),
+                info.CreatedAt,
+                info.SignCount,
+                info.IsUserVerified,
+                info.IsBackupEligible,
+                info.IsBackedUp
             )
         );
 
     internal static UserPasskeyInfo Read(string text)
     {
-        var it = JsonSerializer.Deserialize<StoredPasskey>(text)!;
+        var passkey = JsonSerializer.Deserialize<StoredPasskey>(text)!;
         return new(
-            Base64Url.DecodeFromChars(it.Id),
-            Base64Url.DecodeFromChars(it.Key),
-            it.At,
-            it.Count,
+            Base64Url.DecodeFromChars(passkey.Id),
+            Base64Url.DecodeFromChars(passkey.Key),
+            passkey.At,
+            passkey.Count,
             null,
-            it.IsVerified,
-            it.MayBeBackedUp,
-            it.IsBackedUp,
+            passkey.IsVerified,
+            passkey.MayBeBackedUp,
+            passkey.IsBackedUp,
             [],
             []
         );
@@ -186,10 +187,10 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
             ServerDomain = here.Host,
             ResidentKeyRequirement = "required",
             UserVerificationRequirement = "required",
-            ValidateOrigin = it =>
+            ValidateOrigin = context =>
                 ValueTask.FromResult(
-                    !it.CrossOrigin
-                        && Uri.TryCreate(it.Origin, UriKind.Absolute, out var origin)
+                    !context.CrossOrigin
+                        && Uri.TryCreate(context.Origin, UriKind.Absolute, out var origin)
                         && origin.Authority == here.Authority
                 ),
         };

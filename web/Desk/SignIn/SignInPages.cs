@@ -62,25 +62,29 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     /// Shows the page without using the link. Mail programs open links to scan them, so only the button signs in. A link that was used before opens the desk
     /// for somebody who is still signed in there: people keep it as their way to the desk.
     /// </summary>
-    private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
-        var code = it.Query["kode"].FirstOrDefault() ?? "";
+        var code = request.Query["kode"].FirstOrDefault() ?? "";
         var link = await LinkOf(code, cancellation);
-        var wanted = link?.Page ?? it.Query["til"].FirstOrDefault() ?? "";
+        var wanted = link?.Page ?? request.Query["til"].FirstOrDefault() ?? "";
         if (link is not { Works: false })
         {
-            SignInModel model = new(code, wanted) { Link = link, IsWithinApp = DeviceNames.IsWithinApp(it.Device) };
-            return await renderer.Desk<SignInPage>(it.At, model);
+            SignInModel model = new(code, wanted)
+            {
+                Link = link,
+                IsWithinApp = DeviceNames.IsWithinApp(request.Device),
+            };
+            return await renderer.Desk<SignInPage>(request.At, model);
         }
 
-        return await CanSkip(it, link, cancellation)
+        return await CanSkip(request, link, cancellation)
             ? DeskResponse.To(link.Page ?? HomeOf(link.Organisation))
-            : await renderer.Desk<SignInPage>(it.At.With(Ended(it, link)), new SignInModel("", wanted));
+            : await renderer.Desk<SignInPage>(request.At.With(Ended(request, link)), new SignInModel("", wanted));
     }
 
     /// <summary>Returns the path to return to after the sign-in. Only paths of the desk are allowed, which prevents open redirects.</summary>
-    public static string? Wanted(DeskRequest it) =>
-        it.Text("til") is var there
+    public static string? Wanted(DeskRequest request) =>
+        request.Text("til") is var there
         && (there.StartsWith("/desk/", StringComparison.Ordinal) || there == DeskLinks.Operation)
         && !there.Any(char.IsControl)
         && !there.Contains('\\', StringComparison.Ordinal)
@@ -88,41 +92,41 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
             : null;
 
     /// <summary>The path to return to, if a session of the organisation can open it. People who work for two centres may sign in for the other.</summary>
-    private static string? WantedOf(DeskRequest it, OrganisationId? organisation) =>
-        Wanted(it) is { } there
+    private static string? WantedOf(DeskRequest request, OrganisationId? organisation) =>
+        Wanted(request) is { } there
         && (organisation is null || $"{there}/".StartsWith($"{HomeOf(organisation)}/", StringComparison.Ordinal))
             ? there
             : null;
 
-    private async Task<DeskResponse> SignIn(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> SignIn(DeskRequest request, CancellationToken cancellation)
     {
         // People can also paste the complete link, or only its code.
-        var typed = it.Line("kode", 500);
+        var typed = request.Line("kode", 500);
         var code = typed.LastIndexOf(CodeParameter, StringComparison.Ordinal) is >= 0 and var at
             ? typed[(at + CodeParameter.Length)..]
             : typed;
         if (KeyId.In(code) is not { } id)
         {
-            return await Refused(it);
+            return await Refused(request);
         }
 
         var link = await LinkOf(code, cancellation);
         if (link?.Page is { } page)
         {
-            it = it.WithFields(("til", page));
+            request = request.WithFields(("til", page));
         }
 
         var session = await grains
             .ApiKey(id)
-            .SignIn(it.Command(), code, it.Made<KeyId>("key"), DeviceOf(it), cancellation);
+            .SignIn(request.Command(), code, request.Made<KeyId>("key"), DeviceOf(request), cancellation);
         if (session.Succeeded || link is null)
         {
-            return await SignedIn(it, session, cancellation);
+            return await SignedIn(request, session, cancellation);
         }
 
-        return await CanSkip(it, link, cancellation)
-            ? DeskResponse.To(WantedOf(it, link.Organisation) ?? HomeOf(link.Organisation))
-            : await Refused(it, Ended(it, link));
+        return await CanSkip(request, link, cancellation)
+            ? DeskResponse.To(WantedOf(request, link.Organisation) ?? HomeOf(link.Organisation))
+            : await Refused(request, Ended(request, link));
     }
 
     /// <summary>Asks somebody who is signed in to confirm who they are.</summary>
@@ -154,102 +158,111 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     }
 
     /// <summary>Starts a sign-in with a passkey. Only one for the same organisation can confirm a session.</summary>
-    private async Task<DeskResponse> AskForPasskey(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> AskForPasskey(DeskRequest request, CancellationToken cancellation)
     {
-        var session = it.Has(ConfirmedSession)
-            ? it.Sessions.FirstOrDefault(one => $"{one.Organisation}" == it.Text(ConfirmedSession))
+        var session = request.Has(ConfirmedSession)
+            ? request.Sessions.FirstOrDefault(one => $"{one.Organisation}" == request.Text(ConfirmedSession))
             : null;
         var who =
             session is not null && KeyId.In(session.Key) is { } key
                 ? (await grains.ApiKey(key).Authenticate(session.Key, cancellation)).Value
                 : null;
         return DeskResponse.Of(
-            await passkeys.Ask(it, who is null ? [] : await passkeys.Of(who, cancellation), cancellation)
+            await passkeys.Ask(request, who is null ? [] : await passkeys.Of(who, cancellation), cancellation)
         );
     }
 
-    private async Task<DeskResponse> SignInWithPasskey(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> SignInWithPasskey(DeskRequest request, CancellationToken cancellation)
     {
-        if (await passkeys.Verify(it, cancellation) is { } passkey)
+        if (await passkeys.Verify(request, cancellation) is { } passkey)
         {
             var session = await grains
                 .ApiKey(passkey)
-                .SignInWithPasskey(it.Command(), it.Made<KeyId>("key"), DeviceOf(it), cancellation);
+                .SignInWithPasskey(request.Command(), request.Made<KeyId>("key"), DeviceOf(request), cancellation);
             return session.Succeeded
-                ? await SignedIn(it, session, cancellation)
-                : await Refused(it, it.At.Words.PasskeyEnded);
+                ? await SignedIn(request, session, cancellation)
+                : await Refused(request, request.At.Words.PasskeyEnded);
         }
 
-        var removed = await passkeys.Removed(it, cancellation);
-        return await Refused(it, removed is null ? it.At.Words.PasskeyTookTooLong : it.At.Words.PasskeyEnded, removed);
+        var removed = await passkeys.Removed(request, cancellation);
+        return await Refused(
+            request,
+            removed is null ? request.At.Words.PasskeyTookTooLong : request.At.Words.PasskeyEnded,
+            removed
+        );
     }
 
     /// <summary>Shows the choice of organisations, or redirects if there is only one.</summary>
-    private async Task<DeskResponse> Choose(DeskRequest it)
+    private async Task<DeskResponse> Choose(DeskRequest request)
     {
-        return it.Sessions switch
+        return request.Sessions switch
         {
             [] => DeskResponse.To(DeskLinks.SignIn),
             [{ Organisation: { } only }] => DeskResponse.To($"/desk/{only}"),
             [_] => DeskResponse.To(DeskLinks.Operation),
             var several => await renderer.Desk<OrganisationChoicePage>(
-                it.At,
+                request.At,
                 several.Select(session => session.Organisation).ToImmutableArray()
             ),
         };
     }
 
     /// <summary>Ends all sessions of this browser, so that none remain on a shared device.</summary>
-    private async Task<DeskResponse> SignOut(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> SignOut(DeskRequest request, CancellationToken cancellation)
     {
-        foreach (var session in it.Sessions)
+        foreach (var session in request.Sessions)
         {
-            await End(it, session, cancellation);
+            await End(request, session, cancellation);
         }
 
         return DeskResponse.To(DeskLinks.SignIn, "ute") with
         {
-            Ended = [.. it.Sessions],
+            Ended = [.. request.Sessions],
         };
     }
 
-    private static SessionDevice DeviceOf(DeskRequest it) => new(DeviceNames.Of(it.Device), it.Has("delt"));
+    private static SessionDevice DeviceOf(DeskRequest request) =>
+        new(DeviceNames.Of(request.Device), request.Has("delt"));
 
-    private async Task<DeskResponse> SignedIn(DeskRequest it, Outcome<KeyView> session, CancellationToken cancellation)
+    private async Task<DeskResponse> SignedIn(
+        DeskRequest request,
+        Outcome<KeyView> session,
+        CancellationToken cancellation
+    )
     {
         if (!session.Succeeded)
         {
-            return await Refused(it);
+            return await Refused(request);
         }
 
         var organisation = session.Value.Request.Organisation;
         foreach (
-            var replaced in it.Sessions.Where(before =>
+            var replaced in request.Sessions.Where(before =>
                 before.Organisation == organisation && KeyId.In(before.Key) != session.Value.Id
             )
         )
         {
-            await End(it, replaced, cancellation);
+            await End(request, replaced, cancellation);
         }
 
         return DeskResponse.To(
-            WantedOf(it, organisation) ?? HomeOf(organisation),
-            it.Has("delt") ? "innlogget-delt" : "innlogget"
+            WantedOf(request, organisation) ?? HomeOf(organisation),
+            request.Has("delt") ? "innlogget-delt" : "innlogget"
         ) with
         {
             SignedIn = session.Value,
-            IsShared = it.Has("delt"),
+            IsShared = request.Has("delt"),
         };
     }
 
-    private async Task End(DeskRequest it, BrowserSession session, CancellationToken cancellation)
+    private async Task End(DeskRequest request, BrowserSession session, CancellationToken cancellation)
     {
         if (
             KeyId.In(session.Key) is { } key
             && (await grains.ApiKey(key).Authenticate(session.Key, cancellation)).Value is { } who
         )
         {
-            await grains.ApiKey(key).Revoke(it.Command($":end:{key}") with { By = who }, cancellation);
+            await grains.ApiKey(key).Revoke(request.Command($":end:{key}") with { By = who }, cancellation);
         }
     }
 
@@ -272,19 +285,23 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     private static string HomeOf(OrganisationId? organisation) =>
         organisation is null ? DeskLinks.Operation : $"/desk/{organisation}";
 
-    private static string Ended(DeskRequest it, SignInLinkTarget link) =>
+    private static string Ended(DeskRequest request, SignInLinkTarget link) =>
         link switch
         {
-            { IsMailed: true } => it.At.Words.MailedLinkEnded,
-            { Organisation: { } organisation } => it.At.Words.EndedLinkTo(it.At.Site.NameOf(organisation)),
-            _ => it.At.Words.LinkEnded,
+            { IsMailed: true } => request.At.Words.MailedLinkEnded,
+            { Organisation: { } organisation } => request.At.Words.EndedLinkTo(request.At.Site.NameOf(organisation)),
+            _ => request.At.Words.LinkEnded,
         };
 
-    private async Task<DeskResponse> Refused(DeskRequest it, string? reason = null, string? removedPasskey = null) =>
+    private async Task<DeskResponse> Refused(
+        DeskRequest request,
+        string? reason = null,
+        string? removedPasskey = null
+    ) =>
         (
             await renderer.Desk<SignInPage>(
-                it.At.With(reason ?? it.At.Words.LinkEnded),
-                new SignInModel("", it.Text("til")) { RemovedPasskey = removedPasskey }
+                request.At.With(reason ?? request.At.Words.LinkEnded),
+                new SignInModel("", request.Text("til")) { RemovedPasskey = removedPasskey }
             )
         ) with
         {

@@ -83,63 +83,67 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         new("agreeToMinutes", "POST", "/pamelding/{id}/{kode}/referat", Role.None, Agree),
     ];
 
-    private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation) =>
-        await Find(it, cancellation) is { } activity
-            ? await Form(it, activity, cancellation)
-            : DeskResponse.To(it.At.Site.Links.Activities);
+    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
+        await Find(request, cancellation) is { } activity
+            ? await Form(request, activity, cancellation)
+            : DeskResponse.To(request.At.Site.Links.Activities);
 
-    private async Task<DeskResponse> SignUp(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> SignUp(DeskRequest request, CancellationToken cancellation)
     {
-        if (await Find(it, cancellation) is not { } activity)
+        if (await Find(request, cancellation) is not { } activity)
         {
-            return DeskResponse.To(it.At.Site.Links.Activities);
+            return DeskResponse.To(request.At.Site.Links.Activities);
         }
 
-        if (it.IsOverLimit)
+        if (request.IsOverLimit)
         {
             return await Form(
-                it.With($"{it.At.Words.NotSignedUpYet} {it.At.Words.TooManyAtOnce}"),
+                request.With($"{request.At.Words.NotSignedUpYet} {request.At.Words.TooManyAtOnce}"),
                 activity,
                 cancellation
             );
         }
 
-        if (!it.HasFormNumber)
+        if (!request.HasFormNumber)
         {
-            return await Form(it.With(it.At.Words.OpenFormAgain), activity, cancellation);
+            return await Form(request.With(request.At.Words.OpenFormAgain), activity, cancellation);
         }
 
-        if (it.TextOrNull(Honeypot) is not null)
+        if (request.TextOrNull(Honeypot) is not null)
         {
-            var message = $"{it.At.Words.NotSignedUpYet} {it.At.Words.CheckAndSendAgain}";
-            return await Form(it.With(message), activity, cancellation);
+            var message = $"{request.At.Words.NotSignedUpYet} {request.At.Words.CheckAndSendAgain}";
+            return await Form(request.With(message), activity, cancellation);
         }
 
-        var details = it.Registrant() with { Note = it.TextOrNull("merknad", 1000), Answers = it.Answers() };
+        var details = request.Registrant() with
+        {
+            Note = request.TextOrNull("merknad", 1000),
+            Answers = request.Answers(),
+        };
         var mode =
             activity.Format == ActivityFormat.Digital
                 ? AttendanceMode.Digital
-                : it.Choice("hvordan", AttendanceMode.Physical);
+                : request.Choice("hvordan", AttendanceMode.Physical);
         NewRegistration registration = new(
             mode,
-            Math.Max(1, it.Number("antall") ?? 1),
+            Math.Max(1, request.Number("antall") ?? 1),
             ShareOf: null,
             Organisation: null,
             Person: null,
             details
         )
         {
-            Language = it.At.Words.Language,
+            Language = request.At.Words.Language,
         };
-        var signedUp = await grains.Activity(activity.Id).SignUp(it.Command(), registration, cancellation);
+        var signedUp = await grains.Activity(activity.Id).SignUp(request.Command(), registration, cancellation);
         if (!signedUp.Succeeded)
         {
-            return await Form(it.With(signedUp.Refusal), activity, cancellation);
+            return await Form(request.With(signedUp.Refusal), activity, cancellation);
         }
 
         var code = signedUp.Value.PrivateCode!;
         await grains.Mailer.LookNow(cancellation);
-        return DeskResponse.To(it.At.Public($"{DeskLinks.SignUp}/{activity.Id}/{code}"), "pameldt");
+        return DeskResponse.To(request.At.Public($"{DeskLinks.SignUp}/{activity.Id}/{code}"), "pameldt");
     }
 
     private async Task<DeskResponse> ShowOwn(DeskRequest request, CancellationToken cancellation)
@@ -225,67 +229,67 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             : await LostSignUps.Explain(grains, renderer, request, cancellation) ?? LostLinkPages.ForEndedLink(request);
     }
 
-    private async Task<DeskResponse> Certify(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Certify(DeskRequest request, CancellationToken cancellation)
     {
-        var by = PrivateLink.Of(it.Values["kode"]);
-        if (it.Id<ActivityId>() is not { } id || await OwnRegistration(it, cancellation) is not { } mine)
+        var by = PrivateLink.Of(request.Values["kode"]);
+        if (request.Id<ActivityId>() is not { } id || await OwnRegistration(request, cancellation) is not { } mine)
         {
-            return await WithoutRegistration(it, cancellation);
+            return await WithoutRegistration(request, cancellation);
         }
 
         var certificate = await grains.Activity(id).Certificate(by, mine.Id, ActivityFileFormat.Docx, cancellation);
         return certificate.Succeeded
                 ? DeskResponse.Word(certificate.Value.Content) with
                 {
-                    FileName = it.At.Words.CertificateFile,
+                    FileName = request.At.Words.CertificateFile,
                 }
             : certificate.Refusal.Kind == RefusalKind.Forbidden
-                ? await ShowOwn(it.With(certificate.Refusal), cancellation)
-            : DeskResponse.To(it.At.Public($"{DeskLinks.SignUp}/{id}/{it.Values["kode"]}"));
+                ? await ShowOwn(request.With(certificate.Refusal), cancellation)
+            : DeskResponse.To(request.At.Public($"{DeskLinks.SignUp}/{id}/{request.Values["kode"]}"));
     }
 
     /// <summary>Accepts offered seats, chooses the attendance mode, cancels, replaces the link, or corrects or erases what is stored.</summary>
-    private async Task<DeskResponse> ChangeOwn(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> ChangeOwn(DeskRequest request, CancellationToken cancellation)
     {
-        if (it.Button == LeaveButton)
+        if (request.Button == LeaveButton)
         {
-            return await Leave(it, cancellation);
+            return await Leave(request, cancellation);
         }
 
-        var code = it.Values["kode"];
-        if (it.Id<ActivityId>() is not { } id || await OwnRegistration(it, cancellation) is not { } mine)
+        var code = request.Values["kode"];
+        if (request.Id<ActivityId>() is not { } id || await OwnRegistration(request, cancellation) is not { } mine)
         {
-            return await WithoutRegistration(it, cancellation);
+            return await WithoutRegistration(request, cancellation);
         }
 
-        if (it.IsOverLimit)
+        if (request.IsOverLimit)
         {
-            return await ShowOwn(it.With(it.At.Words.TooManyAtOnce), cancellation);
+            return await ShowOwn(request.With(request.At.Words.TooManyAtOnce), cancellation);
         }
 
         var activity = grains.Activity(id);
-        var command = it.Command() with { By = PrivateLink.Of(code) };
-        var button = it.Button;
+        var command = request.Command() with { By = PrivateLink.Of(code) };
+        var button = request.Button;
         if (button == "bevis")
         {
             var certificate = await activity.CompanionCertificate(
                 command.By,
                 mine.Id,
-                it.Line("deltaker", 200),
+                request.Line("deltaker", 200),
                 ActivityFileFormat.Docx,
                 cancellation
             );
             return certificate.Succeeded
                 ? DeskResponse.Word(certificate.Value.Content) with
                 {
-                    FileName = it.At.Words.CertificateFile,
+                    FileName = request.At.Words.CertificateFile,
                 }
-                : await ShowOwn(it.With(certificate.Refusal), cancellation);
+                : await ShowOwn(request.With(certificate.Refusal), cancellation);
         }
 
-        if (button == "rett" || (button.Length == 0 && it.Has("navn")))
+        if (button == "rett" || (button.Length == 0 && request.Has("navn")))
         {
-            return await Correct(it, id, mine, cancellation);
+            return await Correct(request, id, mine, cancellation);
         }
 
         var changed = button switch
@@ -294,17 +298,17 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             "slett" => await activity.EraseEntry(command, mine.Id, cancellation),
             "ja" => await activity.AcceptOffer(command, mine.Id, cancellation),
             "avmeld" => await activity.Cancel(command, mine.Id, cancellation),
-            _ when it.Choices<AttendanceMode>("hvordan") is [var mode] => await activity.Choose(
+            _ when request.Choices<AttendanceMode>("hvordan") is [var mode] => await activity.Choose(
                 command,
                 mine.Id,
                 mode,
                 cancellation
             ),
-            _ => it.At.Words.UnknownButton,
+            _ => request.At.Words.UnknownButton,
         };
-        return !changed.Succeeded ? await ShowOwn(it.With(changed.Refusal), cancellation)
-            : button == "slett" ? await renderer.Desk<ErasedPage>(it.At)
-            : await Saved(it, id, changed.Value.PrivateCode, cancellation);
+        return !changed.Succeeded ? await ShowOwn(request.With(changed.Refusal), cancellation)
+            : button == "slett" ? await renderer.Desk<ErasedPage>(request.At)
+            : await Saved(request, id, changed.Value.PrivateCode, cancellation);
     }
 
     /// <summary>Corrects the details, and the number of people if that changed.</summary>
@@ -346,35 +350,35 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         return DeskResponse.To(request.At.Public($"{DeskLinks.SignUp}/{id}/{newCode}"), "ny-lenke");
     }
 
-    private async Task<DeskResponse> ShowMinutes(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowMinutes(DeskRequest request, CancellationToken cancellation)
     {
-        var code = it.Values["kode"];
+        var code = request.Values["kode"];
         return
-            await Find(it, cancellation) is { } activity
+            await Find(request, cancellation) is { } activity
             && (await grains.Proceedings(activity.Id).Minutes(PrivateLink.Of(code), cancellation)).Value is { } minutes
-            ? await renderer.Desk<ReadMinutesPage>(it.At, new MinutesModel(activity, minutes, code))
-            : LostLinkPages.ForEndedLink(it);
+            ? await renderer.Desk<ReadMinutesPage>(request.At, new MinutesModel(activity, minutes, code))
+            : LostLinkPages.ForEndedLink(request);
     }
 
     /// <summary>Approves the minutes in the version that was read.</summary>
-    private async Task<DeskResponse> Agree(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Agree(DeskRequest request, CancellationToken cancellation)
     {
-        var code = it.Values["kode"];
-        var agreed = it.Id<ActivityId>() is { } id
+        var code = request.Values["kode"];
+        var agreed = request.Id<ActivityId>() is { } id
             ? await grains
                 .Proceedings(id)
-                .Agree(it.Command() with { By = PrivateLink.Of(code) }, it.Line("lest", 64), cancellation)
+                .Agree(request.Command() with { By = PrivateLink.Of(code) }, request.Line("lest", 64), cancellation)
             : null;
         return agreed is { Succeeded: false } refused
-            ? await ShowMinutes(it.With(refused.Refusal), cancellation)
-            : DeskResponse.To(it.At.Public(it.Path), "enig");
+            ? await ShowMinutes(request.With(refused.Refusal), cancellation)
+            : DeskResponse.To(request.At.Public(request.Path), "enig");
     }
 
-    private async Task<ActivityView?> Find(DeskRequest it, CancellationToken cancellation) =>
-        it.Id<ActivityId>() is { } id ? (await grains.Activity(id).Get(Caller.Public, cancellation)).Value : null;
+    private async Task<ActivityView?> Find(DeskRequest request, CancellationToken cancellation) =>
+        request.Id<ActivityId>() is { } id ? (await grains.Activity(id).Get(Caller.Public, cancellation)).Value : null;
 
-    private async Task<DeskResponse> Form(DeskRequest it, ActivityView activity, CancellationToken cancellation) =>
-        await renderer.Desk<SignUpPage>(it.At, new SignUpModel(activity, await Days(activity, cancellation)));
+    private async Task<DeskResponse> Form(DeskRequest request, ActivityView activity, CancellationToken cancellation) =>
+        await renderer.Desk<SignUpPage>(request.At, new SignUpModel(activity, await Days(activity, cancellation)));
 
     private async Task<ImmutableArray<Occurrence>> Days(ActivityView activity, CancellationToken cancellation) =>
         await grains.AgendaQueries.OfActivity(activity.Id, cancellation) is { Succeeded: true } days ? days.Value : [];

@@ -42,11 +42,11 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
             { TakesFiles = true },
     ];
 
-    private async Task<DeskResponse> List(DeskRequest it, CancellationToken cancellation) =>
+    private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation) =>
         await renderer.Desk<SitePagesPage>(
-            it.At,
+            request.At,
             new SitePageLists(
-                await grains.PageQueries.OfCentre(it.Organisation, Most, cancellation),
+                await grains.PageQueries.OfCentre(request.Organisation, Most, cancellation),
                 await grains.PageQueries.OfCentre(null, Most, cancellation)
             )
         );

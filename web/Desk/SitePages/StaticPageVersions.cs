@@ -13,12 +13,12 @@ internal sealed class StaticPageVersions(IGrainFactory grains) : IWrittenTogethe
 
     public string Kind => Name;
 
-    public async Task<VersionedText?> Find(DeskRequest it, CancellationToken cancellation)
+    public async Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation)
     {
         if (
-            !PageId.TryFrom(it.Values["id"], out var id)
+            !PageId.TryFrom(request.Values["id"], out var id)
             || grains.Page(id) is not { } page
-            || !(await page.Versions(it.By, long.MaxValue, 1, cancellation)).Succeeded
+            || !(await page.Versions(request.By, long.MaxValue, 1, cancellation)).Succeeded
             || (await page.Get(cancellation)).Value is not { Texts.IsEmpty: false } view
         )
         {
@@ -26,21 +26,22 @@ internal sealed class StaticPageVersions(IGrainFactory grains) : IWrittenTogethe
         }
 
         UpdateText Shown(IEnumerable<UpdateText> texts) =>
-            texts.OrderBy(text => text.Language != it.At.Words.Language).First();
-        return new(Shown(view.Texts).Title, $"{it.At.Home}/sider/{id}", view.Version)
+            texts.OrderBy(text => text.Language != request.At.Words.Language).First();
+        return new(Shown(view.Texts).Title, $"{request.At.Home}/sider/{id}", view.Version)
         {
             IsPublic = true,
             Before = async (before, limit) =>
-                (await page.Versions(it.By, before, limit, cancellation))
+                (await page.Versions(request.By, before, limit, cancellation))
                     .OrEmpty()
                     .Select(one => new VersionInList(one.Number, one.By, one.Texts.IsEmpty)),
             Read = async number =>
-                (await page.Versions(it.By, number + 1, 1, cancellation)).First()?.Texts is not { IsEmpty: false } then
+                (await page.Versions(request.By, number + 1, 1, cancellation)).First()?.Texts
+                    is not { IsEmpty: false } then
                     ? null
                     : new(
                         [
-                            Field.Line(it.At.Words.Title, "tittel", Shown(then).Title),
-                            Field.Text(it.At.Words.Text, "tekst", Shown(then).Body),
+                            Field.Line(request.At.Words.Title, "tittel", Shown(then).Title),
+                            Field.Text(request.At.Words.Text, "tekst", Shown(then).Body),
                         ],
                         async (command, expected) =>
                             (

@@ -32,17 +32,20 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
             },
         ];
 
-    private async Task<DeskResponse> List(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
-        var sources = await grains.SourceQueries.List(it.By, it.Organisation, null, Most, cancellation);
+        var sources = await grains.SourceQueries.List(request.By, request.Organisation, null, Most, cancellation);
         if (!sources.Succeeded)
         {
-            return await renderer.Desk<SourcesPage>(it.At.With(sources.Refusal), ImmutableArray<ShownSource>.Empty);
+            return await renderer.Desk<SourcesPage>(
+                request.At.With(sources.Refusal),
+                ImmutableArray<ShownSource>.Empty
+            );
         }
 
         var items = await grains.UpdateQueries.List(
-            it.By,
-            new(it.Organisation, null, null, null, null, null, null, null),
+            request.By,
+            new(request.Organisation, null, null, null, null, null, null, null),
             null,
             LastItems,
             cancellation
@@ -50,67 +53,76 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
         var shown = await Task.WhenAll(
             sources.Value.Select(async source => new ShownSource(
                 source,
-                (await grains.Source(source.Id).Health(it.By, cancellation)).Value,
+                (await grains.Source(source.Id).Health(request.By, cancellation)).Value,
                 [.. items.Where(item => item.Update.Imported?.Source == source.Id).Take(ItemsEach)]
             ))
         );
-        return await renderer.Desk<SourcesPage>(it.At, shown.ToImmutableArray());
+        return await renderer.Desk<SourcesPage>(request.At, shown.ToImmutableArray());
     }
 
-    private async Task<DeskResponse> Add(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Add(DeskRequest request, CancellationToken cancellation)
     {
         SourceDraft draft = new(
-            it.Organisation,
-            it.Address("adresse") ?? "",
-            it.Line("navn", 200),
-            it.At.WrittenLanguage,
-            it.Has("vent")
+            request.Organisation,
+            request.Address("adresse") ?? "",
+            request.Line("navn", 200),
+            request.At.WrittenLanguage,
+            request.Has("vent")
         );
         return await Answer(
-            it,
-            (await grains.Source(it.Made<SourceId>("src")).Register(it.Command(), draft, cancellation)).Refusal,
+            request,
+            (
+                await grains.Source(request.Made<SourceId>("src")).Register(request.Command(), draft, cancellation)
+            ).Refusal,
             cancellation
         );
     }
 
-    private async Task<DeskResponse> Change(DeskRequest it, SourceId id, CancellationToken cancellation)
+    private async Task<DeskResponse> Change(DeskRequest request, SourceId id, CancellationToken cancellation)
     {
         var source = grains.Source(id);
         SourceChange unchanged = new(Address: null, Label: null, Language: null, IsHeld: null, IsStopped: null);
-        var refusal = it.Button switch
+        var refusal = request.Button switch
         {
-            "les" => (await source.Poll(it.By, cancellation)).Refusal,
-            "fjern" => (await source.Remove(it.Command(), cancellation)).Refusal,
+            "les" => (await source.Poll(request.By, cancellation)).Refusal,
+            "fjern" => (await source.Remove(request.Command(), cancellation)).Refusal,
             "flytt" => (
                 await source.Change(
-                    it.Command(),
+                    request.Command(),
                     unchanged with
                     {
-                        Address = it.Address("ny-adresse") ?? "",
+                        Address = request.Address("ny-adresse") ?? "",
                     },
                     cancellation
                 )
             ).Refusal,
             "stopp" or "fortsett" => (
-                await source.Change(it.Command(), unchanged with { IsStopped = it.Button == "stopp" }, cancellation)
+                await source.Change(
+                    request.Command(),
+                    unchanged with
+                    {
+                        IsStopped = request.Button == "stopp",
+                    },
+                    cancellation
+                )
             ).Refusal,
-            _ => it.At.Words.UnknownButton,
+            _ => request.At.Words.UnknownButton,
         };
-        if (refusal is null && it.Button == "fjern")
+        if (refusal is null && request.Button == "fjern")
         {
-            return DeskResponse.To($"{it.At.Home}/saker?kilde={id}", "kilde-fjernet");
+            return DeskResponse.To($"{request.At.Home}/saker?kilde={id}", "kilde-fjernet");
         }
 
-        if (refusal is null && it.Button == "flytt")
+        if (refusal is null && request.Button == "flytt")
         {
-            return DeskResponse.To($"{it.At.Home}/kilder", "kilde-flyttet");
+            return DeskResponse.To($"{request.At.Home}/kilder", "kilde-flyttet");
         }
 
-        return await Answer(it, refusal, cancellation);
+        return await Answer(request, refusal, cancellation);
     }
 
-    private async Task<DeskResponse> Answer(DeskRequest it, Refusal? refusal, CancellationToken cancellation) =>
+    private async Task<DeskResponse> Answer(DeskRequest request, Refusal? refusal, CancellationToken cancellation) =>
         refusal is null
-            ? DeskResponse.To($"{it.At.Home}/kilder", "lagret")
-            : await List(it.With(refusal), cancellation);
+            ? DeskResponse.To($"{request.At.Home}/kilder", "lagret")
+            : await List(request.With(refusal), cancellation);
 }

@@ -89,43 +89,57 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
     public static DeskResponse AfterAccepting(DeskContext at, string id) =>
         DeskResponse.To($"{at.Home}?{AcceptedParameter}={id}", "ja");
 
-    private async Task<DeskResponse> List(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
-        var tasks = await grains.WaitingQueries.List(it.By, it.Organisation, null, int.MaxValue, cancellation);
+        var tasks = await grains.WaitingQueries.List(
+            request.By,
+            request.Organisation,
+            null,
+            int.MaxValue,
+            cancellation
+        );
         if (!tasks.Succeeded)
         {
-            return await renderer.Desk<TasksPage>(it.At.With(tasks.Refusal), new TaskListModel([], []));
+            return await renderer.Desk<TasksPage>(request.At.With(tasks.Refusal), new TaskListModel([], []));
         }
 
         // Invitations have no deadline, so the query has them last.
         ImmutableArray<WaitingTask> shown = [.. TaskOrder.Sort(tasks.Value).Take(Most)];
-        var networks = await Networks(it, cancellation);
+        var networks = await Networks(request, cancellation);
         var unseen = await grains.Attention.See(
-            it.By,
-            it.Organisation,
+            request.By,
+            request.Organisation,
             [.. shown.Select(task => task.Name)],
             cancellation
         );
-        var mail = await grains.Attention.Mail(it.By, it.Organisation, cancellation);
+        var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
         return await renderer.Desk<TasksPage>(
-            it.At,
+            request.At,
             new TaskListModel(shown, unseen)
             {
                 Mail = mail,
-                NextSignIn = await NextSignIn.Of(it, grains, cancellation),
-                Answers = await Answers(it, shown, cancellation),
-                Offerings = await Offerings(it, shown, cancellation),
+                NextSignIn = await NextSignIn.Of(request, grains, cancellation),
+                Answers = await Answers(request, shown, cancellation),
+                Offerings = await Offerings(request, shown, cancellation),
                 Further = tasks.Value.Length - shown.Length,
                 Networks = networks,
-                ForMembers = networks.IsEmpty ? [] : await ForMembers(it, networks, cancellation),
+                ForMembers = networks.IsEmpty ? [] : await ForMembers(request, networks, cancellation),
                 MayPostNews =
-                    it.At.IsCentre || await grains.NetworkQueries.OpenToNews(it.Organisation, cancellation) is not [],
-                Done = it.Query[DeskResponse.DoneParameter],
-                Accepted = await LinkToAccepted(it, cancellation),
-                FirstTasks = it.At is { MayLead: true, IsCentre: true } ? await FirstTasks(it.At, cancellation) : [],
-                Reshaped = await Reshaped(it, shown, cancellation),
+                    request.At.IsCentre
+                    || await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation) is not [],
+                Done = request.Query[DeskResponse.DoneParameter],
+                Accepted = await LinkToAccepted(request, cancellation),
+                FirstTasks = request.At is { MayLead: true, IsCentre: true }
+                    ? await FirstTasks(request.At, cancellation)
+                    : [],
+                Reshaped = await Reshaped(request, shown, cancellation),
                 Mentions = shown.Any(task => task.Mention is not null)
-                    ? await grains.Mentions.List(it.By, it.Organisation, MentionState.Unanswered, cancellation)
+                    ? await grains.Mentions.List(
+                        request.By,
+                        request.Organisation,
+                        MentionState.Unanswered,
+                        cancellation
+                    )
                     : [],
             }
         );
@@ -186,7 +200,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
     }
 
     private async Task<ImmutableDictionary<ActivityId, ActivityView>> Reshaped(
-        DeskRequest it,
+        DeskRequest request,
         ImmutableArray<WaitingTask> tasks,
         CancellationToken cancellation
     )
@@ -194,19 +208,19 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         var reshaped = await Task.WhenAll(
             tasks
                 .Where(task => task.Type == WaitingTypes.Reshaped)
-                .Select(task => grains.Activity(task.Activity!.Value).Get(it.By, cancellation))
+                .Select(task => grains.Activity(task.Activity!.Value).Get(request.By, cancellation))
         );
         return reshaped.Select(one => one.Value).OfType<ActivityView>().ToImmutableDictionary(one => one.Id);
     }
 
     private async Task<ImmutableDictionary<OfferingId, OfferingFacts>> Offerings(
-        DeskRequest it,
+        DeskRequest request,
         ImmutableArray<WaitingTask> tasks,
         CancellationToken cancellation
     )
     {
         var ids = tasks.Select(task => task.Offering).OfType<OfferingId>().Distinct();
-        var asked = await Task.WhenAll(ids.Select(id => grains.Offering(id).Get(it.By, cancellation)));
+        var asked = await Task.WhenAll(ids.Select(id => grains.Offering(id).Get(request.By, cancellation)));
         return asked
             .Select(one => one.Value)
             .OfType<OfferingView>()
@@ -214,7 +228,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
     }
 
     private async Task<ImmutableDictionary<UpdateId, ImmutableArray<CentreConsent>>> Answers(
-        DeskRequest it,
+        DeskRequest request,
         ImmutableArray<WaitingTask> tasks,
         CancellationToken cancellation
     )
@@ -223,7 +237,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
             tasks
                 .Where(task => task.Type == WaitingTypes.Answered)
                 .Take(MostAnswered)
-                .Select(task => grains.Update(task.Update!.Value).Get(it.By, cancellation))
+                .Select(task => grains.Update(task.Update!.Value).Get(request.By, cancellation))
         );
         return answered
             .Select(one => one.Value)
@@ -235,26 +249,34 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
     }
 
     /// <summary>Accepts or declines to co-organise an activity, or says that a change of it was seen.</summary>
-    private async Task<DeskResponse> AnswerActivity(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> AnswerActivity(DeskRequest request, CancellationToken cancellation)
     {
-        if (it.Id<ActivityId>() is not { } id || it.Text("svar") is not (("ja" or "nei" or "lest") and var said))
+        if (
+            request.Id<ActivityId>() is not { } id
+            || request.Text("svar") is not (("ja" or "nei" or "lest") and var said)
+        )
         {
-            return DeskResponse.To(it.At.Home);
+            return DeskResponse.To(request.At.Home);
         }
 
         var activity = grains.Activity(id);
         var answer = said switch
         {
-            "ja" => await activity.Accept(it.Command(), it.Organisation, cancellation),
-            "nei" => await activity.Leave(it.Command(), it.Organisation, cancellation),
-            _ => await activity.Acknowledge(it.Command(), it.Organisation, it.Number("versjon") ?? 0, cancellation),
+            "ja" => await activity.Accept(request.Command(), request.Organisation, cancellation),
+            "nei" => await activity.Leave(request.Command(), request.Organisation, cancellation),
+            _ => await activity.Acknowledge(
+                request.Command(),
+                request.Organisation,
+                request.Number("versjon") ?? 0,
+                cancellation
+            ),
         };
         return said switch
         {
-            _ when !answer.Succeeded => await List(it.With(answer.Refusal), cancellation),
-            "ja" => AfterAccepting(it.At, id.Value),
-            "nei" => await AfterLeaving(it.At, answer.Value, cancellation),
-            _ => DeskResponse.To(it.At.Home),
+            _ when !answer.Succeeded => await List(request.With(answer.Refusal), cancellation),
+            "ja" => AfterAccepting(request.At, id.Value),
+            "nei" => await AfterLeaving(request.At, answer.Value, cancellation),
+            _ => DeskResponse.To(request.At.Home),
         };
     }
 

@@ -47,10 +47,10 @@ internal sealed partial record FormOrigin(
     private const int Longest = 60_000;
 
     /// <summary>The origin in a submitted form; null if it has none, or not one of ours.</summary>
-    public static FormOrigin? In(DeskRequest it) =>
-        it.Form[Name].ToString() is { Length: > 0 and < Longest } text
+    public static FormOrigin? In(DeskRequest request) =>
+        request.Form[Name].ToString() is { Length: > 0 and < Longest } text
         && text.Split(Between) is [var page, var form, var continued, .. var fields]
-        && IsOfTheDesk(page, it.At)
+        && IsOfTheDesk(page, request.At)
         && form.Length < 500
             ? new(
                 page,
@@ -75,9 +75,9 @@ internal sealed partial record FormOrigin(
     /// <summary>What somebody wrote in the fields that they changed, without the ids of uploads.</summary>
     public static IEnumerable<string> TextsIn(IEnumerable<TypedField> fields) =>
         fields
-            .Where(it =>
-                IsChanged(it)
-                && it.Name
+            .Where(typedField =>
+                IsChanged(typedField)
+                && typedField.Name
                     is not (PictureUploads.Id or PictureUploads.Removed or FileUploads.Ids or FileUploads.Removed)
             )
             .Where(it => it.Name is not (PictureOrder.Name or LogoForm.Id or LogoForm.Removed))
@@ -108,7 +108,9 @@ internal sealed partial record FormOrigin(
             [
                 Page,
                 Form,
-                Continued is { } it ? string.Create(CultureInfo.InvariantCulture, $"{it.Number}.{it.Version}") : "",
+                Continued is { } text
+                    ? string.Create(CultureInfo.InvariantCulture, $"{text.Number}.{text.Version}")
+                    : "",
                 .. Fields.Select(it => $"{it.Name}{it.Separator}{it.Digest}"),
             ]
         );
@@ -131,10 +133,11 @@ internal sealed partial record FormOrigin(
                 or "fra-en"; // of news, until 0.4
 
     /// <summary>Unchanged fields are not stored: they are other people's text, which must be gone when they erase it.</summary>
-    public static bool IsKept(TypedField it) => IsChanged(it) || IsBase(it.Name);
+    public static bool IsKept(TypedField typedField) => IsChanged(typedField) || IsBase(typedField.Name);
 
     /// <summary>True if somebody changed the field.</summary>
-    public static bool IsChanged(TypedField it) => !IsBase(it.Name) && it.Before != Digests.OfInput(it.Values);
+    public static bool IsChanged(TypedField typedField) =>
+        !IsBase(typedField.Name) && typedField.Before != Digests.OfInput(typedField.Values);
 
     private static IEnumerable<string> ValuesIn(IFormCollection form, string name) =>
         form[name]
@@ -145,12 +148,12 @@ internal sealed partial record FormOrigin(
             );
 
     private static FieldBefore? Read(string text) =>
-        FieldPattern().Match(text) is { Success: true } it
+        FieldPattern().Match(text) is { Success: true } match
             ? new(
-                it.Groups[1].Value,
-                it.Groups[2].Value == "=",
-                it.Groups[3].Value,
-                IsChoice: it.Groups[2].Value == "^"
+                match.Groups[1].Value,
+                match.Groups[2].Value == "=",
+                match.Groups[3].Value,
+                IsChoice: match.Groups[2].Value == "^"
             )
             : null;
 

@@ -38,7 +38,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         ];
 
     /// <summary>The address of the page with a text in its form.</summary>
-    public static string AddressOf(UnsavedText it) => $"{it.Page}?{Path}={it.Of.Number}";
+    public static string AddressOf(UnsavedText text) => $"{text.Page}?{Path}={text.Of.Number}";
 
     /// <summary>The request with a form's unsaved text as its fields, for pages whose inputs depend on what was typed.</summary>
     public static async Task<DeskRequest> WithText(DeskRequest request, string key) =>
@@ -79,15 +79,15 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     }
 
     /// <summary>Opens the page of a submitted form again, with its text.</summary>
-    public async Task<DeskResponse> Reopen(DeskRequest it, DeskHandler answer, CancellationToken cancellation)
+    public async Task<DeskResponse> Reopen(DeskRequest request, DeskHandler answer, CancellationToken cancellation)
     {
-        await Keep(it, cancellation);
+        await Keep(request, cancellation);
         return await Open(
-            it with
+            request with
             {
-                Path = FormOrigin.In(it)?.Page ?? it.Path,
-                Query = new QueryCollection(new Dictionary<string, StringValues> { [Path] = NumberIn(it) }),
-                At = it.At with { Form = FormCollection.Empty },
+                Path = FormOrigin.In(request)?.Page ?? request.Path,
+                Query = new QueryCollection(new Dictionary<string, StringValues> { [Path] = NumberIn(request) }),
+                At = request.At with { Form = FormCollection.Empty },
             },
             answer,
             cancellation
@@ -174,14 +174,14 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     }
 
     /// <summary>Keeps what the browser sends while somebody types. The answer is <c>ulagret</c> if it is kept now, and not finished.</summary>
-    private async Task<DeskResponse> Type(DeskRequest it, CancellationToken cancellation) =>
+    private async Task<DeskResponse> Type(DeskRequest request, CancellationToken cancellation) =>
         new()
         {
             Page =
-                FormOrigin.In(it) is { } origin
-                && NumberIn(it) is { } number
-                && long.TryParse(it.Query["tur"], NumberStyles.None, CultureInfo.InvariantCulture, out var turn)
-                && await Keep(it, origin, number, AsSent + turn, cancellation)
+                FormOrigin.In(request) is { } origin
+                && NumberIn(request) is { } number
+                && long.TryParse(request.Query["tur"], NumberStyles.None, CultureInfo.InvariantCulture, out var turn)
+                && await Keep(request, origin, number, AsSent + turn, cancellation)
                     ? Path
                     : "ferdig",
             MediaType = "text/plain; charset=utf-8",
@@ -211,13 +211,13 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     /// <summary>
     /// Forgets the text of a form that was saved, and other texts of its page that the form contains: a form can repeat the fields of the one before it.
     /// </summary>
-    private async Task Forget(DeskRequest it, FormOrigin? origin, string number, CancellationToken cancellation)
+    private async Task Forget(DeskRequest request, FormOrigin? origin, string number, CancellationToken cancellation)
     {
         if (origin is not null)
         {
             await grains.UnsavedTexts.End(
-                it.By,
-                it.At.Organisation,
+                request.By,
+                request.At.Organisation,
                 new(origin.Form, number),
                 origin.Continued,
                 EndOfText.Saved,
@@ -226,31 +226,38 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         }
 
         foreach (
-            var other in (await grains.UnsavedTexts.List(it.By, it.At.Organisation, cancellation)).Where(text =>
-                text.Of.Number == number
+            var other in (await grains.UnsavedTexts.List(request.By, request.At.Organisation, cancellation)).Where(
+                text => text.Of.Number == number
             )
         )
         {
-            var text = await grains.UnsavedTexts.Read(it.By, it.At.Organisation, other.Of, cancellation);
+            var text = await grains.UnsavedTexts.Read(request.By, request.At.Organisation, other.Of, cancellation);
             if (
                 text?.Fields.Where(FormOrigin.IsChanged)
-                    .All(field => Digests.OfInput(field.Values) == Digests.OfInput(it.Form[field.Name])) == true
+                    .All(field => Digests.OfInput(field.Values) == Digests.OfInput(request.Form[field.Name])) == true
             )
             {
-                await grains.UnsavedTexts.End(it.By, it.At.Organisation, other.Of, null, EndOfText.Saved, cancellation);
+                await grains.UnsavedTexts.End(
+                    request.By,
+                    request.At.Organisation,
+                    other.Of,
+                    null,
+                    EndOfText.Saved,
+                    cancellation
+                );
             }
         }
     }
 
     private async Task<bool> Keep(
-        DeskRequest it,
+        DeskRequest request,
         FormOrigin origin,
         string number,
         long version,
         CancellationToken cancellation
     )
     {
-        var typed = origin.Typed(it.Form);
+        var typed = origin.Typed(request.Form);
         var isChanged = typed.Any(FormOrigin.IsChanged);
         if (typed.Sum(field => field.Values.Sum(value => (long)value.Length)) > Longest)
         {
@@ -266,16 +273,17 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
             []
         )
         {
-            Bases = SourceTexts.DigestsIn(it, origin),
+            Bases = SourceTexts.DigestsIn(request, origin),
         };
         text = isChanged ? text with { Fields = [.. typed.Where(FormOrigin.IsKept)] } : text;
-        return await grains.UnsavedTexts.Keep(it.By, it.At.Organisation, text, origin.Continued, cancellation)
+        return await grains.UnsavedTexts.Keep(request.By, request.At.Organisation, text, origin.Continued, cancellation)
             && isChanged;
     }
 
     /// <summary>True for signed-in people at the desk. Forms for the public never take part.</summary>
-    private static bool TakesPart(DeskRequest it) => it.By.Role != Role.None && FormOrigin.IsOfTheDesk(it.Path, it.At);
+    private static bool TakesPart(DeskRequest request) =>
+        request.By.Role != Role.None && FormOrigin.IsOfTheDesk(request.Path, request.At);
 
-    private static string? NumberIn(DeskRequest it) =>
-        it.HasFormNumber && it.Line("nr", 100) is { Length: > 0 } number ? number : null;
+    private static string? NumberIn(DeskRequest request) =>
+        request.HasFormNumber && request.Line("nr", 100) is { Length: > 0 } number ? number : null;
 }

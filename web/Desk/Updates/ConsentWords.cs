@@ -122,10 +122,10 @@ internal static class ConsentWords
                 ? words.NewVersionOf(file.Name) : words[$"Ny fil: {file.Name}", $"Ny fil: {file.Name}", $"New file: {file.Name}"]),
             .. before.Files.ExceptBy(now.Files.Select(it => it.Address), it => it.Address)
                 .Select(it => words.IsRemoved(it.Name.Length > 0 ? it.Name : words["en fil", "ei fil", "a file"])),
-            .. now.Media.Except(before.Media).Select(it => words[
-                $"Ny eller endret lenke: {it.Url}",
-                $"Ny eller endra lenke: {it.Url}",
-                $"New or changed link: {it.Url}"]),
+            .. now.Media.Except(before.Media).Select(link => words[
+                $"Ny eller endret lenke: {link.Url}",
+                $"Ny eller endra lenke: {link.Url}",
+                $"New or changed link: {link.Url}"]),
             .. before.Media.Select(it => it.Url).Except(now.Media.Select(it => it.Url)).Select(words.IsRemoved),
         ];
 

@@ -71,14 +71,14 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
             },
         ];
 
-    private async Task<DeskResponse> List(DeskRequest it, UpdateView update, CancellationToken cancellation)
+    private async Task<DeskResponse> List(DeskRequest request, UpdateView update, CancellationToken cancellation)
     {
         var versions = await grains
             .Update(update.Id)
-            .Revisions(it.By, Math.Max(0, update.Revision - 1 - Most), Most, cancellation);
-        var colleagues = await new Authors(grains).Of(it, cancellation);
+            .Revisions(request.By, Math.Max(0, update.Revision - 1 - Most), Most, cancellation);
+        var colleagues = await new Authors(grains).Of(request, cancellation);
         return await renderer.Desk<EarlierVersionsPage>(
-            it.At,
+            request.At,
             new EarlierVersionsModel(
                 update,
                 versions.Succeeded
@@ -88,7 +88,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
                             .Value.Where(one => one.Number < update.Revision)
                             .Reverse()
                             .Select(one =>
-                                (one, Authors.NameOf(new(one.At, one.Person, one.Organisation), colleagues, it.At))
+                                (one, Authors.NameOf(new(one.At, one.Person, one.Organisation), colleagues, request.At))
                             ),
                     ]
                     : []
@@ -106,40 +106,44 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
     }
 
     /// <summary>Takes a version back, or erases it.</summary>
-    private async Task<DeskResponse> Change(DeskRequest it, EarlierVersionModel found, CancellationToken cancellation)
+    private async Task<DeskResponse> Change(
+        DeskRequest request,
+        EarlierVersionModel found,
+        CancellationToken cancellation
+    )
     {
-        if (it.Button == Back)
+        if (request.Button == Back)
         {
             // No centre's name stands under a text that it did not accept, so the others are asked about this one.
             UpdateChange change = new(found.Version.Content.Texts, null, null, null, null)
             {
                 Kind = UpdateChangeKind.NewContent,
-                Pictures = await RemainingPictures(it, found.Version.Content, cancellation),
+                Pictures = await RemainingPictures(request, found.Version.Content, cancellation),
                 Byline = found.Version.Content.Byline ?? "",
             };
             var taken = await grains
                 .Update(found.Update.Id)
-                .Revise(it.Command(expected: found.Update.Version), change, cancellation);
+                .Revise(request.Command(expected: found.Update.Version), change, cancellation);
             return taken.Succeeded
-                ? DeskResponse.To($"{it.At.Home}/saker/{found.Update.Id}", "lagret")
-                : await renderer.Desk<EarlierVersionPage>(it.At.With(taken.Refusal), found);
+                ? DeskResponse.To($"{request.At.Home}/saker/{found.Update.Id}", "lagret")
+                : await renderer.Desk<EarlierVersionPage>(request.At.With(taken.Refusal), found);
         }
 
         var refusal = (
-            await grains.Update(found.Update.Id).EraseEarlier(it.Command(), found.Version.Number, cancellation)
+            await grains.Update(found.Update.Id).EraseEarlier(request.Command(), found.Version.Number, cancellation)
         ).Refusal;
         return refusal is null
-            ? DeskResponse.To($"{it.At.Home}/saker/{found.Update.Id}/versjoner", "slettet")
-            : await renderer.Desk<EarlierVersionPage>(it.At.With(refusal), found);
+            ? DeskResponse.To($"{request.At.Home}/saker/{found.Update.Id}/versjoner", "slettet")
+            : await renderer.Desk<EarlierVersionPage>(request.At.With(refusal), found);
     }
 
-    private async Task<EarlierVersionModel?> Find(DeskRequest it, CancellationToken cancellation)
+    private async Task<EarlierVersionModel?> Find(DeskRequest request, CancellationToken cancellation)
     {
         if (
-            await Own(it, cancellation) is not { } update
-            || it.NumberInPath("versjon") is not { } number
+            await Own(request, cancellation) is not { } update
+            || request.NumberInPath("versjon") is not { } number
             || number >= update.Revision
-            || (await grains.Update(update.Id).Revision(it.By, number, cancellation)).Value is not { } version
+            || (await grains.Update(update.Id).Revision(request.By, number, cancellation)).Value is not { } version
         )
         {
             return null;
@@ -149,7 +153,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
         var isCorrected =
             then.Texts.Any(old => !now.Texts.Any(text => (text.Title, text.Body) == (old.Title, old.Body)))
             || (then.Byline is not null && then.Byline != now.Byline)
-            || (await RemainingPictures(it, then, cancellation)).Any(old =>
+            || (await RemainingPictures(request, then, cancellation)).Any(old =>
                 !now.Pictures.Any(picture => Contains(picture, old))
             );
         return new(update, version, isCorrected);
@@ -178,23 +182,27 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
                 .. UpdateContentFields.Byline.Values(content),
             ];
 
-    private async Task<UpdateView?> Own(DeskRequest it, CancellationToken cancellation) =>
-        it.Id<UpdateId>() is { } id
-        && (await grains.Update(id).Get(it.By, cancellation)).Value is { State: UpdateState.Published } update
-        && update.Owner == it.Organisation
+    private async Task<UpdateView?> Own(DeskRequest request, CancellationToken cancellation) =>
+        request.Id<UpdateId>() is { } id
+        && (await grains.Update(id).Get(request.By, cancellation)).Value is { State: UpdateState.Published } update
+        && update.Owner == request.Organisation
             ? update
             : null;
 
     /// <summary>An earlier text of a published item that becomes the current one: it may have been corrected for what it said about somebody.</summary>
-    private async Task<PublicForm?> Public(DeskRequest it, CancellationToken cancellation)
+    private async Task<PublicForm?> Public(DeskRequest request, CancellationToken cancellation)
     {
-        if (it.Button != Back || it.Id<UpdateId>() is not { } id || it.NumberInPath("versjon") is not { } number)
+        if (
+            request.Button != Back
+            || request.Id<UpdateId>() is not { } id
+            || request.NumberInPath("versjon") is not { } number
+        )
         {
             return null;
         }
 
-        var now = (await grains.Update(id).Get(it.By, cancellation)).Value;
-        var then = (await grains.Update(id).Revision(it.By, number, cancellation)).Value;
+        var now = (await grains.Update(id).Get(request.By, cancellation)).Value;
+        var then = (await grains.Update(id).Revision(request.By, number, cancellation)).Value;
         return PublicForm.Of([.. TextsOf(now?.Content)], TextsOf(then?.Content));
     }
 }

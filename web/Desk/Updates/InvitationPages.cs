@@ -39,39 +39,44 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
         ];
 
     /// <summary>Handles the buttons below an item and in the list of tasks.</summary>
-    private async Task<DeskResponse> Answer(DeskRequest it, UpdateId id, CancellationToken cancellation)
+    private async Task<DeskResponse> Answer(DeskRequest request, UpdateId id, CancellationToken cancellation)
     {
-        var item = $"{it.At.Home}/saker/{id}";
+        var item = $"{request.At.Home}/saker/{id}";
         var update = grains.Update(id);
-        var about = OrganisationId.TryFrom(it.Text("senter"), out var named) ? named : it.Organisation;
-        switch (it.Text("svar"))
+        var about = OrganisationId.TryFrom(request.Text("senter"), out var named) ? named : request.Organisation;
+        switch (request.Text("svar"))
         {
             case "ta-tilbake":
-                var taken = await update.TakeBack(it.Command(), about, cancellation);
+                var taken = await update.TakeBack(request.Command(), about, cancellation);
                 return taken.Succeeded ? DeskResponse.To($"{item}?{TakenBack}=ja") : TooLate(item);
             case "igjen":
                 UpdateChange change = new(Texts: null, Topics: null, Tags: null, Networks: null, Invite: null);
-                var asked = await update.Revise(it.Command(), change with { AskAgain = [about] }, cancellation);
+                var asked = await update.Revise(request.Command(), change with { AskAgain = [about] }, cancellation);
                 return asked.Succeeded ? DeskResponse.To(item, "spurt-igjen") : TooLate(item);
             case "slett":
-                var erased = await update.RedactComments(it.Command(), about, cancellation);
+                var erased = await update.RedactComments(request.Command(), about, cancellation);
                 return erased.Succeeded ? DeskResponse.To(item, "slettet") : TooLate(item);
             case "lest":
-                await update.Read(it.Command(), it.Organisation, cancellation);
-                return DeskResponse.To(it.At.Home);
-            case "trekk" when await AnnouncementPages.AnnouncementIn(it, cancellation) is not null:
+                await update.Read(request.Command(), request.Organisation, cancellation);
+                return DeskResponse.To(request.At.Home);
+            case "trekk" when await AnnouncementPages.AnnouncementIn(request, cancellation) is not null:
                 // The text would still name them. Its page leads to the source.
                 return DeskResponse.To(item);
             case "ja" or "nei" or "trekk":
-                return await Answer(it, id, item, cancellation);
+                return await Answer(request, id, item, cancellation);
             default:
                 return DeskResponse.To(item);
         }
     }
 
-    private async Task<DeskResponse> Answer(DeskRequest it, UpdateId id, string item, CancellationToken cancellation)
+    private async Task<DeskResponse> Answer(
+        DeskRequest request,
+        UpdateId id,
+        string item,
+        CancellationToken cancellation
+    )
     {
-        var answer = it.Text("svar") switch
+        var answer = request.Text("svar") switch
         {
             "ja" => ConsentAnswer.Accept,
             "trekk" => ConsentAnswer.Withdraw,
@@ -80,12 +85,12 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
         var outcome = await grains
             .Update(id)
             .Answer(
-                it.Command(),
+                request.Command(),
                 new(
-                    it.Organisation,
+                    request.Organisation,
                     answer,
-                    it.TextOrNull("ord", InvitationAnswerLimits.Comment),
-                    it.Number("versjon")
+                    request.TextOrNull("ord", InvitationAnswerLimits.Comment),
+                    request.Number("versjon")
                 ),
                 cancellation
             );
@@ -96,9 +101,9 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
         }
 
         // The item's page also lets them change the answer.
-        return outcome.Value.Centres.First(centre => centre.Id == it.Organisation).Consent switch
+        return outcome.Value.Centres.First(centre => centre.Id == request.Organisation).Consent switch
         {
-            ConsentState.Accepted => TaskPages.AfterAccepting(it.At, id.Value),
+            ConsentState.Accepted => TaskPages.AfterAccepting(request.At, id.Value),
             ConsentState.Withdrawn => DeskResponse.To(item, "navnet-borte"),
             _ => DeskResponse.To(item, "nei"),
         };

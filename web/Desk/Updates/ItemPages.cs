@@ -72,54 +72,54 @@ internal sealed class ItemPages(IGrainFactory grains, PageRenderer renderer) : I
         ("slettet", UpdateStatus.Deleted),
     ];
 
-    private async Task<DeskResponse> List(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
-        var sought = SearchForm.WordsIn(it);
-        var before = PageQuery.Position<UpdateId>(it.Query["eldre"]) is var (dated, last)
+        var sought = SearchForm.WordsIn(request);
+        var before = PageQuery.Position<UpdateId>(request.Query["eldre"]) is var (dated, last)
             ? new UpdateCursor(dated, last)
             : null;
-        if (SourceId.TryParse(it.Query["kilde"].ToString(), provider: null, out var source))
+        if (SourceId.TryParse(request.Query["kilde"].ToString(), provider: null, out var source))
         {
-            return await renderer.Desk<ItemsPage>(it.At, await OfSource(it, source, before, cancellation));
+            return await renderer.Desk<ItemsPage>(request.At, await OfSource(request, source, before, cancellation));
         }
 
         var chosen = Statuses
-            .Where(status => status.Key == it.Query["vis"])
+            .Where(status => status.Key == request.Query["vis"])
             .Select(status => (UpdateStatus?)status.Status)
             .FirstOrDefault();
         return await renderer.Desk<ItemsPage>(
-            it.At,
-            sought.Length > 0 ? await Found(it, sought, before, cancellation)
+            request.At,
+            sought.Length > 0 ? await Found(request, sought, before, cancellation)
                 : chosen is not null || before is not null
-                    ? await Page(it, chosen ?? UpdateStatus.Published, before, cancellation)
-                : await Overview(it, cancellation)
+                    ? await Page(request, chosen ?? UpdateStatus.Published, before, cancellation)
+                : await Overview(request, cancellation)
         );
     }
 
     /// <summary>What is planned, the newest drafts, and the newest published updates.</summary>
-    private async Task<UpdateListModel> Overview(DeskRequest it, CancellationToken cancellation)
+    private async Task<UpdateListModel> Overview(DeskRequest request, CancellationToken cancellation)
     {
         var groups = await Task.WhenAll(
             new[] { UpdateStatus.Planned, UpdateStatus.Draft, UpdateStatus.Published }.Select(status =>
-                Group(it, new(it.Organisation, status, null, null), null, cancellation)
+                Group(request, new(request.Organisation, status, null, null), null, cancellation)
             )
         );
         return new("", null, [.. groups.Where(group => !group.Items.IsEmpty)], null);
     }
 
     private async Task<UpdateListModel> Page(
-        DeskRequest it,
+        DeskRequest request,
         UpdateStatus status,
         UpdateCursor? before,
         CancellationToken cancellation
     )
     {
-        var group = await Group(it, new(it.Organisation, status, null, null), before, cancellation);
+        var group = await Group(request, new(request.Organisation, status, null, null), before, cancellation);
         return new(
             "",
             status,
             [group],
-            Older(it, group, $"vis={Statuses.First(known => known.Status == status).Key}&")
+            Older(request, group, $"vis={Statuses.First(known => known.Status == status).Key}&")
         );
     }
 
@@ -140,31 +140,33 @@ internal sealed class ItemPages(IGrainFactory grains, PageRenderer renderer) : I
 
     /// <summary>The updates with the words, or the one with the address.</summary>
     private async Task<UpdateListModel> Found(
-        DeskRequest it,
+        DeskRequest request,
         string sought,
         UpdateCursor? before,
         CancellationToken cancellation
     )
     {
         var address = await new UpdateAddresses(grains).Find(sought, cancellation);
-        StaffUpdateFilter filter = new(it.Organisation, null, address is null ? sought : null, address);
-        var group = await Group(it, filter, before, cancellation);
+        StaffUpdateFilter filter = new(request.Organisation, null, address is null ? sought : null, address);
+        var group = await Group(request, filter, before, cancellation);
         var other =
-            address is { } id && group.Items.IsEmpty ? (await grains.Update(id).Get(it.By, cancellation)).Value : null;
-        return new(sought, null, [group], Older(it, group, filter: ""))
+            address is { } id && group.Items.IsEmpty
+                ? (await grains.Update(id).Get(request.By, cancellation)).Value
+                : null;
+        return new(sought, null, [group], Older(request, group, filter: ""))
         {
-            Elsewhere = other?.Owner == it.Organisation ? null : other?.Owner,
+            Elsewhere = other?.Owner == request.Organisation ? null : other?.Owner,
         };
     }
 
     private async Task<UpdateGroup> Group(
-        DeskRequest it,
+        DeskRequest request,
         StaffUpdateFilter filter,
         UpdateCursor? before,
         CancellationToken cancellation
     )
     {
-        var found = await grains.StaffUpdateQueries.List(it.By, filter, before, PageSize + 1, cancellation);
+        var found = await grains.StaffUpdateQueries.List(request.By, filter, before, PageSize + 1, cancellation);
         var shown = found[..Math.Min(PageSize, found.Length)];
         return new(
             filter.Status,
@@ -176,11 +178,11 @@ internal sealed class ItemPages(IGrainFactory grains, PageRenderer renderer) : I
         };
     }
 
-    private static string? Older(DeskRequest it, UpdateGroup group, string filter) =>
+    private static string? Older(DeskRequest request, UpdateGroup group, string filter) =>
         group is { HasMore: true, Last: { } last }
             ? string.Create(
                 CultureInfo.InvariantCulture,
-                $"{it.At.Home}/saker?{filter}eldre={last.Dated.UtcTicks}_{last.Id}"
+                $"{request.At.Home}/saker?{filter}eldre={last.Dated.UtcTicks}_{last.Id}"
             )
             : null;
 }

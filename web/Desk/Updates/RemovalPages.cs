@@ -32,23 +32,25 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
     ];
 
     /// <summary>Withdraws a published update, deletes a draft for some time, or erases one of them permanently.</summary>
-    private async Task<DeskResponse> Remove(DeskRequest it, UpdateView update, CancellationToken cancellation)
+    private async Task<DeskResponse> Remove(DeskRequest request, UpdateView update, CancellationToken cancellation)
     {
-        if (await AnnouncementIn(it, cancellation) is { } announcement)
+        if (await AnnouncementIn(request, cancellation) is { } announcement)
         {
-            return await EraseAnnouncement(it, announcement, cancellation);
+            return await EraseAnnouncement(request, announcement, cancellation);
         }
 
-        var erases = it.Has("slett");
-        var outcome = erases ? await Erase(it, update, cancellation) : await Withdraw(it, update, cancellation);
+        var erases = request.Has("slett");
+        var outcome = erases
+            ? await Erase(request, update, cancellation)
+            : await Withdraw(request, update, cancellation);
         if (!outcome.Succeeded)
         {
-            return await renderer.Desk<WithdrawPage>(it.At.With(outcome.Refusal), update);
+            return await renderer.Desk<WithdrawPage>(request.At.With(outcome.Refusal), update);
         }
 
         return erases && outcome.Value.Content.Texts.IsEmpty
-            ? DeskResponse.To($"{it.At.Home}/saker", "sak-slettet")
-            : DeskResponse.To($"{it.At.Home}/saker/{update.Id}/fjernet") with
+            ? DeskResponse.To($"{request.At.Home}/saker", "sak-slettet")
+            : DeskResponse.To($"{request.At.Home}/saker/{update.Id}/fjernet") with
             {
                 HasSaved = true,
             }; // this page says what has happened
@@ -131,67 +133,67 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
     }
 
     /// <summary>Shows the text of a withdrawn update or deleted draft.</summary>
-    private async Task<DeskResponse> ShowRemoved(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowRemoved(DeskRequest request, CancellationToken cancellation)
     {
-        var update = await Own(it, cancellation);
+        var update = await Own(request, cancellation);
         return update is { State: UpdateState.Withdrawn or UpdateState.Deleted }
-            ? await Removed(it, update, cancellation)
-            : DeskResponse.To(update is null ? $"{it.At.Home}/saker" : $"{it.At.Home}/saker/{update.Id}");
+            ? await Removed(request, update, cancellation)
+            : DeskResponse.To(update is null ? $"{request.At.Home}/saker" : $"{request.At.Home}/saker/{update.Id}");
     }
 
-    private async Task<DeskResponse> Restore(DeskRequest it, UpdateView update, CancellationToken cancellation)
+    private async Task<DeskResponse> Restore(DeskRequest request, UpdateView update, CancellationToken cancellation)
     {
-        var restored = await grains.Update(update.Id).Restore(it.Command(), cancellation);
+        var restored = await grains.Update(update.Id).Restore(request.Command(), cancellation);
         return restored.Succeeded
-            ? DeskResponse.To($"{it.At.Home}/saker/{update.Id}")
-            : await Removed(it.With(restored.Refusal), update, cancellation);
+            ? DeskResponse.To($"{request.At.Home}/saker/{update.Id}")
+            : await Removed(request.With(restored.Refusal), update, cancellation);
     }
 
     /// <summary>
     /// Creates a draft with the content of a withdrawn update. It has an id of its own, because other programs have deleted their copies of the old one and
     /// would not accept it again.
     /// </summary>
-    private async Task<DeskResponse> Copy(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Copy(DeskRequest request, CancellationToken cancellation)
     {
-        if (await Own(it, cancellation) is not { State: UpdateState.Withdrawn } update)
+        if (await Own(request, cancellation) is not { State: UpdateState.Withdrawn } update)
         {
-            return DeskResponse.To($"{it.At.Home}/saker");
+            return DeskResponse.To($"{request.At.Home}/saker");
         }
 
-        UpdateDraft copy = new(it.Organisation, new([], [], [], []), Invite: []) { CopyOf = update.Id };
-        var id = it.Made<UpdateId>("upd");
-        var drafted = await grains.Update(id).Draft(it.Command(), copy, cancellation);
+        UpdateDraft copy = new(request.Organisation, new([], [], [], []), Invite: []) { CopyOf = update.Id };
+        var id = request.Made<UpdateId>("upd");
+        var drafted = await grains.Update(id).Draft(request.Command(), copy, cancellation);
         return drafted.Succeeded
-            ? DeskResponse.To($"{it.At.Home}/saker/{id}", "lagret")
-            : await Removed(it.With(drafted.Refusal), update, cancellation);
+            ? DeskResponse.To($"{request.At.Home}/saker/{id}", "lagret")
+            : await Removed(request.With(drafted.Refusal), update, cancellation);
     }
 
-    private async Task<DeskResponse> Removed(DeskRequest it, UpdateView update, CancellationToken cancellation)
+    private async Task<DeskResponse> Removed(DeskRequest request, UpdateView update, CancellationToken cancellation)
     {
-        if (await AnnouncementIn(it, cancellation) is { } announcement)
+        if (await AnnouncementIn(request, cancellation) is { } announcement)
         {
-            return await renderer.Desk<AnnouncementPage>(it.At, announcement);
+            return await renderer.Desk<AnnouncementPage>(request.At, announcement);
         }
 
         var deleted =
             update.State == UpdateState.Deleted
-                ? (await grains.Update(update.Id).GetDeleted(it.By, cancellation)).Value
+                ? (await grains.Update(update.Id).GetDeleted(request.By, cancellation)).Value
                 : null;
-        return await renderer.Desk<RemovedItemPage>(it.At, new RemovedItemModel(update, deleted?.ErasedAt));
+        return await renderer.Desk<RemovedItemPage>(request.At, new RemovedItemModel(update, deleted?.ErasedAt));
     }
 
     /// <summary>The organisation's own update, also if it is deleted; null if it is another one's, or merged.</summary>
-    private async Task<UpdateView?> Own(DeskRequest it, CancellationToken cancellation)
+    private async Task<UpdateView?> Own(DeskRequest request, CancellationToken cancellation)
     {
-        if (it.Id<UpdateId>() is not { } id)
+        if (request.Id<UpdateId>() is not { } id)
         {
             return null;
         }
 
-        var found = await grains.Update(id).Get(it.By, cancellation);
+        var found = await grains.Update(id).Get(request.By, cancellation);
         var update = found is { Succeeded: false, Refusal.Kind: RefusalKind.Gone }
-            ? (await grains.Update(id).GetDeleted(it.By, cancellation)).Value?.Update
+            ? (await grains.Update(id).GetDeleted(request.By, cancellation)).Value?.Update
             : found.Value;
-        return update?.Owner == it.Organisation && update.State != UpdateState.Merged ? update : null;
+        return update?.Owner == request.Organisation && update.State != UpdateState.Merged ? update : null;
     }
 }

@@ -62,11 +62,9 @@ internal static class UpdateForm
         var membersOnly = Field.Checkbox(words.OnlyForMembers, MembersOnly, content.Audience == Audience.Members);
         var hasFixedAudience =
             isOut || saved?.Centres.Any(it => it.Consent is ConsentState.Invited or ConsentState.Accepted) is true;
-        return form.AddEach(texts.SelectMany(it => FieldsOf(it, words, isOnly: texts.Length == 1)), (it, request) =>
-                it with
-                {
-                    Texts = TextsIn(request, texts, form),
-                }
+        return form.AddEach(
+                texts.SelectMany(it => FieldsOf(it, words, isOnly: texts.Length == 1)),
+                (updateContent, request) => updateContent with { Texts = TextsIn(request, texts, form) }
             )
             .Folded(words.LanguagesAndMore)
             .Text(UpdateContentFields.Byline, words.Byline, "skrevet-av")
@@ -77,14 +75,17 @@ internal static class UpdateForm
                 {
                     Fold = Form.Unplaced,
                 },
-                (it, request) =>
-                    it with
+                (updateContent, request) =>
+                    updateContent with
                     {
-                        Networks = [.. Ticked(request, form["nettverk"], Ids(it)).Select(id => new NetworkId(id))],
+                        Networks =
+                        [
+                            .. Ticked(request, form["nettverk"], Ids(updateContent)).Select(id => new NetworkId(id)),
+                        ],
                     }
             )
-            .Add(hasFixedAudience ? null : membersOnly with { Fold = Form.Unplaced }, (it, request) =>
-                it with
+            .Add(hasFixedAudience ? null : membersOnly with { Fold = Form.Unplaced }, (updateContent, request) =>
+                updateContent with
                 {
                     Audience = request.Has(MembersOnly) ? Audience.Members : Audience.Public,
                 }
@@ -140,11 +141,11 @@ internal static class UpdateForm
     /// <summary>A language without title and text is none.</summary>
     private static ImmutableArray<UpdateText> TextsIn(DeskRequest request, UpdateText[] texts, Form form)
     {
-        var typed = texts.Select(it =>
-            it with
+        var typed = texts.Select(text =>
+            text with
             {
-                Title = Read($"tittel-{it.Language}"),
-                Body = Read($"tekst-{it.Language}"),
+                Title = Read($"tittel-{text.Language}"),
+                Body = Read($"tekst-{text.Language}"),
             }
         );
         return [.. typed.Where(it => it.Title.Length + it.Body.Length > 0)];

@@ -75,40 +75,50 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         return DeskResponse.To($"{request.At.Home}/saker/{DeskRequest.NewId("upd")}{query}");
     }
 
-    private async Task<DeskResponse> Show(DeskRequest it, UpdateId id, CancellationToken cancellation)
+    private async Task<DeskResponse> Show(DeskRequest request, UpdateId id, CancellationToken cancellation)
     {
-        var found = await grains.Update(id).Get(it.By, cancellation);
-        if (found.Value?.Owner == it.Organisation && await AnnouncementIn(it, cancellation) is { } announcement)
+        var found = await grains.Update(id).Get(request.By, cancellation);
+        if (
+            found.Value?.Owner == request.Organisation
+            && await AnnouncementIn(request, cancellation) is { } announcement
+        )
         {
-            await MarkRead(it, announcement.Update, cancellation);
-            return await renderer.Desk<AnnouncementPage>(it.At, announcement);
+            await MarkRead(request, announcement.Update, cancellation);
+            return await renderer.Desk<AnnouncementPage>(request.At, announcement);
         }
 
         if (
             found.Refusal?.Code == "update.deleted"
-            || (found.Value is { State: UpdateState.Withdrawn } gone && gone.Owner == it.Organisation)
+            || (found.Value is { State: UpdateState.Withdrawn } gone && gone.Owner == request.Organisation)
         )
         {
-            return DeskResponse.To($"{it.At.Home}/saker/{id}/fjernet");
+            return DeskResponse.To($"{request.At.Home}/saker/{id}/fjernet");
         }
 
         if (found is { Succeeded: false, Refusal.Kind: not RefusalKind.NotFound })
         {
-            return DeskResponse.To($"{it.At.Home}/saker");
+            return DeskResponse.To($"{request.At.Home}/saker");
         }
 
         if (
             found.Succeeded
-            && (found.Value.Owner != it.Organisation || !it.At.MayEdit || found.Value.State == UpdateState.Merged)
+            && (
+                found.Value.Owner != request.Organisation
+                || !request.At.MayEdit
+                || found.Value.State == UpdateState.Merged
+            )
         )
         {
             return found.Value.Content.Texts.IsEmpty
-                ? DeskResponse.To($"{it.At.Home}/saker")
-                : await Shown(it, found.Value, cancellation);
+                ? DeskResponse.To($"{request.At.Home}/saker")
+                : await Shown(request, found.Value, cancellation);
         }
 
-        await MarkRead(it, found.Value, cancellation);
-        return await renderer.Desk<UpdateFormPage>(WithQuestions(it, found.Value), await Load(it, cancellation));
+        await MarkRead(request, found.Value, cancellation);
+        return await renderer.Desk<UpdateFormPage>(
+            WithQuestions(request, found.Value),
+            await Load(request, cancellation)
+        );
     }
 
     private async Task<DeskResponse> Save(DeskRequest request, CancellationToken cancellation)
@@ -130,31 +140,31 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     }
 
     /// <summary>Adds to the success message which centres are asked now.</summary>
-    private static DeskContext WithQuestions(DeskRequest it, UpdateView? item)
+    private static DeskContext WithQuestions(DeskRequest request, UpdateView? item)
     {
-        var words = it.At.Words;
+        var words = request.At.Words;
         ImmutableArray<OrganisationId> asked =
         [
             .. (item?.Centres ?? [])
                 .Where(centre => centre.Consent == ConsentState.Invited)
                 .Select(centre => centre.Id),
         ];
-        return it.Query.ContainsKey(InvitationPages.TakenBack) ? it.At with { Done = words.QuestionTakenBack }
-            : it.At.Done is { } done && it.Query.ContainsKey(Asked) && !asked.IsEmpty
-                ? it.At with
+        return request.Query.ContainsKey(InvitationPages.TakenBack) ? request.At with { Done = words.QuestionTakenBack }
+            : request.At.Done is { } done && request.Query.ContainsKey(Asked) && !asked.IsEmpty
+                ? request.At with
                 {
-                    Done = $"{done} {words.AreAsked(it.At.Site.Together(asked), asked.Length)}",
+                    Done = $"{done} {words.AreAsked(request.At.Site.Together(asked), asked.Length)}",
                 }
-            : it.At;
+            : request.At;
     }
 
     /// <summary>Whoever opens an item has read the others' answers or corrections, which then leave the list of tasks.</summary>
-    private async Task MarkRead(DeskRequest it, UpdateView? item, CancellationToken cancellation)
+    private async Task MarkRead(DeskRequest request, UpdateView? item, CancellationToken cancellation)
     {
-        if (item is not null && it.At.MayEdit && item.Unread.Contains(it.Organisation))
+        if (item is not null && request.At.MayEdit && item.Unread.Contains(request.Organisation))
         {
-            var command = it.Command(string.Create(CultureInfo.InvariantCulture, $":read-{item.Version}"));
-            await grains.Update(item.Id).Read(command, it.Organisation, cancellation);
+            var command = request.Command(string.Create(CultureInfo.InvariantCulture, $":read-{item.Version}"));
+            await grains.Update(item.Id).Read(command, request.Organisation, cancellation);
         }
     }
 
@@ -255,10 +265,10 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             await model.Gallery.EraseDiscarded(edit, cancellation);
         }
 
-        return saved.Select(it =>
+        return saved.Select(view =>
             DeskResponse.To(
                 address,
-                it switch
+                view switch
                 {
                     { PublishAt: not null } => "planlagt",
                     _ when publishes => "publisert",

@@ -11,10 +11,10 @@ internal sealed class Authors(IGrainFactory grains)
     private const int Most = 500;
 
     /// <summary>The names of the caller's colleagues.</summary>
-    public async Task<ImmutableDictionary<PersonId, string>> Of(DeskRequest it, CancellationToken cancellation)
+    public async Task<ImmutableDictionary<PersonId, string>> Of(DeskRequest request, CancellationToken cancellation)
     {
-        var staff = it.At.Organisation is { } own
-            ? (await grains.PersonQueries.Staff(it.By, own, null, Most, cancellation)).Value
+        var staff = request.At.Organisation is { } own
+            ? (await grains.PersonQueries.Staff(request.By, own, null, Most, cancellation)).Value
             : [];
         return (staff.IsDefault ? [] : staff)
             .Where(one => one.Details?.Name is { Length: > 0 })

@@ -153,20 +153,21 @@ internal sealed class VersionPages(IEnumerable<IWrittenTogether> kinds, IGrainFa
         kinds.Find(request, KeyIn(request), cancellation);
 
     private async Task<ImmutableArray<NamedVersion>> Named(
-        DeskRequest it,
+        DeskRequest request,
         ImmutableArray<VersionInList> versions,
         CancellationToken cancellation
     )
     {
-        var colleagues = await new Authors(grains).Of(it, cancellation);
-        return [.. versions.Select(one => new NamedVersion(one, Authors.NameOf(one.By, colleagues, it.At)))];
+        var colleagues = await new Authors(grains).Of(request, cancellation);
+        return [.. versions.Select(one => new NamedVersion(one, Authors.NameOf(one.By, colleagues, request.At)))];
     }
 
-    private static HistoryKey KeyIn(DeskRequest it) => new(it.Values["slag"], it.Values["id"], it.Values["del"]);
+    private static HistoryKey KeyIn(DeskRequest request) =>
+        new(request.Values["slag"], request.Values["id"], request.Values["del"]);
 
     /// <summary>An earlier version that becomes the current one of something public.</summary>
-    private async Task<PublicForm?> Public(DeskRequest it, CancellationToken cancellation) =>
-        it.NumberInPath("versjon") is { } number && await Find(it, cancellation) is { IsPublic: true } text
+    private async Task<PublicForm?> Public(DeskRequest request, CancellationToken cancellation) =>
+        request.NumberInPath("versjon") is { } number && await Find(request, cancellation) is { IsPublic: true } text
             ? PublicForm.Of(
                 [.. (await text.Read(text.Now))?.Fields.Select(field => field.Shown) ?? []],
                 (await text.Read(number))?.Fields.Select(field => field.Shown) ?? []

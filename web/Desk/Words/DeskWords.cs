@@ -159,10 +159,10 @@ public sealed class DeskWords(string language) : InterfaceWords(language)
     };
 
     /// <summary>Returns the message for a field that is too long.</summary>
-    internal string TooLong(FieldTooLongException it) =>
-        $"{this["Noe av det du skrev, er for langt. Det er plass til", "Noko av det du skreiv, er for langt. Det er plass til", "Something that you wrote is too long. There is room for"]} {it.Most} "
-        + (it.IsList ? this["linjer", "linjer", "lines"] : this["tegn på hvert sted", "teikn på kvar stad", "characters in each field"]) + ".";
+    internal string TooLong(FieldTooLongException exception) =>
+        $"{this["Noe av det du skrev, er for langt. Det er plass til", "Noko av det du skreiv, er for langt. Det er plass til", "Something that you wrote is too long. There is room for"]} {exception.Most} "
+        + (exception.IsList ? this["linjer", "linjer", "lines"] : this["tegn på hvert sted", "teikn på kvar stad", "characters in each field"]) + ".";
 
     private string? Of(FrozenDictionary<string, DeskMessage> messages, string key) =>
-        messages.TryGetValue(key, out var it) ? this[it.Bokmal, it.Nynorsk, it.English] : null;
+        messages.TryGetValue(key, out var message) ? this[message.Bokmal, message.Nynorsk, message.English] : null;
 }

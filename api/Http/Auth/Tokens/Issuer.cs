@@ -71,6 +71,6 @@ internal sealed record Issuer
 
     /// <summary>True for https, and for http on this machine.</summary>
     internal static bool IsSafe(string address) =>
-        Uri.TryCreate(address, UriKind.Absolute, out var it)
-        && (it.Scheme == "https" || (it.Scheme == "http" && it.IsLoopback));
+        Uri.TryCreate(address, UriKind.Absolute, out var uri)
+        && (uri.Scheme == "https" || (uri.Scheme == "http" && uri.IsLoopback));
 }

@@ -18,10 +18,10 @@ internal sealed class FieldTable(JsonElement document)
     ];
 
     /// <summary>Resolves a reference; any other schema is returned unchanged.</summary>
-    public JsonElement Resolve(JsonElement it) =>
-        it.TryGetProperty("$ref", out var reference)
+    public JsonElement Resolve(JsonElement json) =>
+        json.TryGetProperty("$ref", out var reference)
             ? reference.GetString()![2..].Split('/').Aggregate(document, (at, part) => at.GetProperty(part))
-            : it;
+            : json;
 
     public static bool IsRequired(JsonElement parameter) =>
         parameter.TryGetProperty("required", out var required) && required.GetBoolean();
@@ -29,15 +29,15 @@ internal sealed class FieldTable(JsonElement document)
     public string OfParameters(IEnumerable<JsonElement> parameters)
     {
         StringBuilder rows = new();
-        foreach (var it in parameters)
+        foreach (var json in parameters)
         {
             Row(
                 rows,
-                it.GetProperty("name").GetString()!,
-                it.GetProperty("in").GetString()!,
-                IsRequired(it),
-                it.GetProperty("schema"),
-                it
+                json.GetProperty("name").GetString()!,
+                json.GetProperty("in").GetString()!,
+                IsRequired(json),
+                json.GetProperty("schema"),
+                json
             );
         }
 

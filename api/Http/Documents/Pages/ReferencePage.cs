@@ -27,26 +27,26 @@ internal sealed class ReferencePage(JsonElement document, Examples examples)
             CultureInfo.InvariantCulture,
             $"<h1>{WebUtility.HtmlEncode(chapter.Name)}</h1>\n<p class=\"lead\">{Layout.Marked(chapter.Says)}</p>\n<ul class=\"operations\">\n"
         );
-        foreach (var it in chapter.Entries)
+        foreach (var entry in chapter.Entries)
         {
             page.Append(
                 CultureInfo.InvariantCulture,
-                $"<li><a href=\"#{it.Name}\">{Line(it)}</a> <span>{Layout.Marked(it.Summary)}</span></li>\n"
+                $"<li><a href=\"#{entry.Name}\">{Line(entry)}</a> <span>{Layout.Marked(entry.Summary)}</span></li>\n"
             );
         }
 
         page.Append("</ul>\n").Append(AboutExamples);
-        foreach (var it in chapter.Entries)
+        foreach (var entry in chapter.Entries)
         {
-            Write(page, it);
+            Write(page, entry);
         }
 
         return page.ToString();
     }
 
     /// <summary>Method and path, with line breaks allowed after each segment.</summary>
-    public static string Line(Entry it) =>
-        $"<span class=\"method {it.Method.ToLowerInvariant()}\">{(it.IsWebhook ? "webhook" : it.Method)}</span> <code>{WebUtility.HtmlEncode(it.Path).Replace("/", "/<wbr>", StringComparison.Ordinal)}</code>";
+    public static string Line(Entry entry) =>
+        $"<span class=\"method {entry.Method.ToLowerInvariant()}\">{(entry.IsWebhook ? "webhook" : entry.Method)}</span> <code>{WebUtility.HtmlEncode(entry.Path).Replace("/", "/<wbr>", StringComparison.Ordinal)}</code>";
 
     private void Write(StringBuilder page, Entry operation)
     {

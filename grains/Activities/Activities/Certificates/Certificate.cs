@@ -82,10 +82,13 @@ internal sealed record Certificate(
         var attended = Registration.Days is not { IsEmpty: false } days
             ? programme
             : programme.Where(it => days.Contains(PlannedDays.Of(it.Starts, Facts.Times.Starts!.Value)));
-        foreach (var it in attended.OrderBy(it => it.Starts).Where(it => it.Ends > it.Starts))
+        foreach (var session in attended.OrderBy(it => it.Starts).Where(it => it.Ends > it.Starts))
         {
-            filled += it.Ends <= until ? TimeSpan.Zero : it.Ends - (it.Starts > until ? it.Starts : until);
-            until = it.Ends > until ? it.Ends : until;
+            filled +=
+                session.Ends <= until
+                    ? TimeSpan.Zero
+                    : session.Ends - (session.Starts > until ? session.Starts : until);
+            until = session.Ends > until ? session.Ends : until;
         }
 
         return filled;

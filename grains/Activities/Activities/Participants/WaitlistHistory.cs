@@ -49,13 +49,16 @@ internal sealed class WaitlistHistory(ActivityRecorder activity, IEventStore sto
     {
         return EventJson<ActivityEvent>.Read(recorded.Type, recorded.Payload) switch
         {
-            Registered { RepeatOf: null } it => [Entry(0, it.Registration, StateOf(it), it.Mode, it.Party)],
-            RepeatsConverted it => from repeat in it.Repeats.Index()
+            Registered { RepeatOf: null } registered =>
+            [
+                Entry(0, registered.Registration, StateOf(registered), registered.Mode, registered.Party),
+            ],
+            RepeatsConverted converted => from repeat in converted.Repeats.Index()
             let who = Seats.Find(repeat.Item.Registration)!
             select Entry(repeat.Index, who.Id, repeat.Item.State, who.Mode, who.Party),
 
             // A further day of attendance is no decision about seats.
-            SeatsChanged it => from change in it.Changes.Index()
+            SeatsChanged changed => from change in changed.Changes.Index()
             let who = Seats.Find(change.Item.Registration)!
             where change.Item.Days is not { Length: > 1 } && who.RepeatOf is null
             select Entry(change.Index, who.Id, change.Item.State, change.Item.Mode, who.Party, change.Item.Cause),

@@ -157,19 +157,19 @@ internal sealed record Seats
     private static bool Takes(Registration? before, Registration now) =>
         now.HoldsSeats && !(before is { HoldsSeats: true } && before.Mode == now.Mode);
 
-    private static DateTimeOffset? EndOf(Registration it) =>
-        it switch
+    private static DateTimeOffset? EndOf(Registration registration) =>
+        registration switch
         {
-            { State: RegistrationState.Offered } => it.OfferUntil,
-            { IsActive: true } => it.ChooseUntil,
+            { State: RegistrationState.Offered } => registration.OfferUntil,
+            { IsActive: true } => registration.ChooseUntil,
             _ => null,
         };
 
-    private ImmutableSortedSet<(DateTimeOffset At, long Order)> Without(Registration it) =>
-        EndOf(it) is { } at ? Ending.Remove((at, it.Order)) : Ending;
+    private ImmutableSortedSet<(DateTimeOffset At, long Order)> Without(Registration registration) =>
+        EndOf(registration) is { } at ? Ending.Remove((at, registration.Order)) : Ending;
 
-    private ImmutableSortedSet<(DateTimeOffset At, long Order)> Remembered(Registration it) =>
-        it.ForgetAt is { } at ? Forgetting.Remove((at, it.Order)) : Forgetting;
+    private ImmutableSortedSet<(DateTimeOffset At, long Order)> Remembered(Registration registration) =>
+        registration.ForgetAt is { } at ? Forgetting.Remove((at, registration.Order)) : Forgetting;
 
     private Seats In(AttendanceMode mode, Func<Pool, Pool> change) =>
         mode == AttendanceMode.Physical

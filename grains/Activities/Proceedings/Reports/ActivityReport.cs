@@ -84,14 +84,14 @@ internal sealed record ActivityReport(
                 Table(
                     Says.Programme,
                     [Says.When, Says.What, Says.Where, Says.Who],
-                    Activity.Programme.Select(it =>
+                    Activity.Programme.Select(session =>
                         new[]
                         {
-                            $"{Moment(it.Starts)} – {Clock(it.Ends)}",
-                            it.Title,
-                            Dates.Enumerate([.. new[] { it.Room, it.Track }.OfType<string>()]),
+                            $"{Moment(session.Starts)} – {Clock(session.Ends)}",
+                            session.Title,
+                            Dates.Enumerate([.. new[] { session.Room, session.Track }.OfType<string>()]),
                             Dates.Enumerate([
-                                .. it.Speakers.Select(who =>
+                                .. session.Speakers.Select(who =>
                                     who.Organisation is { } of ? $"{who.Role} ({NameOf(of)})" : who.Role
                                 ),
                             ]),
@@ -110,13 +110,13 @@ internal sealed record ActivityReport(
                 Table(
                     Says.Attendance,
                     [Says.How, Says.Seats, Says.Registered, Says.Attended],
-                    Activity.Pools.Select(it =>
+                    Activity.Pools.Select(pool =>
                         new[]
                         {
-                            Says.ModeOf(it.Mode),
-                            it.Capacity is { } capacity ? Number(capacity) : Says.AsManyAsCame,
-                            Number(it.Taken),
-                            Number(it.Attended),
+                            Says.ModeOf(pool.Mode),
+                            pool.Capacity is { } capacity ? Number(capacity) : Says.AsManyAsCame,
+                            Number(pool.Taken),
+                            Number(pool.Attended),
                         }
                     )
                 ),
@@ -133,12 +133,12 @@ internal sealed record ActivityReport(
                     1,
                     false,
                     [
-                        .. Shapes.Select(it =>
+                        .. Shapes.Select(shape =>
                             ImmutableArray.Create<Block>(
                                 new Paragraph([
                                     new Words(
                                         PlainText.OfName(
-                                            $"{Dates.Day(Oslo.DayOf(it.At))}: {Says.ShapeOf(it.To)}. {it.Reason}"
+                                            $"{Dates.Day(Oslo.DayOf(shape.At))}: {Says.ShapeOf(shape.To)}. {shape.Reason}"
                                         )
                                     ),
                                 ])
@@ -163,11 +163,11 @@ internal sealed record ActivityReport(
             .. Passage.Of(question.Text, 3, anchor),
             .. Parts
                 .Where(it => it.Part.Id.Table is not null && it.Part.Id.Question == question.Part.Id.Question)
-                .SelectMany(it =>
+                .SelectMany(part =>
                     (IEnumerable<Block>)
                         [
-                            Title(4, $"{anchor}-table-{it.Part.Id.Table}", it.Part.Title),
-                            .. Passage.Of(it.Text, 4, $"{anchor}-table-{it.Part.Id.Table}"),
+                            Title(4, $"{anchor}-table-{part.Part.Id.Table}", part.Part.Title),
+                            .. Passage.Of(part.Text, 4, $"{anchor}-table-{part.Part.Id.Table}"),
                         ]
                 ),
         ];
@@ -207,19 +207,19 @@ internal sealed record ActivityReport(
             ];
 
     /// <summary>Free-text answers are left out, because they could identify their authors. Only organisers see them.</summary>
-    private string[] Row(QuestionResult it) =>
-        it.Answered is not { } answered
-            ? [it.Question.Text, Says.TooFew(Results!.HiddenBelow), "", ""]
+    private string[] Row(QuestionResult result) =>
+        result.Answered is not { } answered
+            ? [result.Question.Text, Says.TooFew(Results!.HiddenBelow), "", ""]
             :
             [
-                it.Question.Text,
+                result.Question.Text,
                 Number(answered),
-                it.Mean is { } mean ? Says.Decimals(mean) : "",
+                result.Mean is { } mean ? Says.Decimals(mean) : "",
                 string.Join(
                     ", ",
-                    it.Counts.Select(
+                    result.Counts.Select(
                         (count, i) =>
-                            $"{(it.Question.Kind == QuestionKind.Choice ? it.Question.Options[i] : Number(i + 1))}: {Number(count)}"
+                            $"{(result.Question.Kind == QuestionKind.Choice ? result.Question.Options[i] : Number(i + 1))}: {Number(count)}"
                     )
                 ),
             ];

@@ -108,9 +108,9 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
     private static EntryChange? ChangeOf(FeedEvent change, DateTimeOffset at) =>
         change switch
         {
-            EntryJoined it => new(it.Update, it.Source, false, at),
-            EntryChanged it => new(it.Update, it.Source, false, at),
-            EntryLeft it => new(it.Update, it.Source, true, at),
+            EntryJoined joined => new(joined.Update, joined.Source, false, at),
+            EntryChanged changed => new(changed.Update, changed.Source, false, at),
+            EntryLeft left => new(left.Update, left.Source, true, at),
             _ => null,
         };
 }

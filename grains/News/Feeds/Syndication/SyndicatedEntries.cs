@@ -195,9 +195,9 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
             Revised: entry.Revised,
             Centres:
             [
-                .. entry.Centres.Select(it => new SyndicatedParty(it, names.GetValueOrDefault(it, it.Value))
+                .. entry.Centres.Select(id => new SyndicatedParty(id, names.GetValueOrDefault(id, id.Value))
                 {
-                    IsMember = entry.Members.Contains(it),
+                    IsMember = entry.Members.Contains(id),
                 }),
             ],
             Topics: entry.Topics,

@@ -53,16 +53,16 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
     }
 
     /// <summary>The record after the hub has confirmed the subscription.</summary>
-    public static PushRecord Confirmed(PushRecord it, TimeSpan lease, DateTimeOffset now) =>
-        it with
+    public static PushRecord Confirmed(PushRecord record, TimeSpan lease, DateTimeOffset now) =>
+        record with
         {
             Until = now + lease,
             Again = now + (lease > shortestLease ? lease * ShareOfLease : shortestLease),
         };
 
     /// <summary>The record after the hub has denied the subscription.</summary>
-    public static PushRecord Denied(PushRecord it, DateTimeOffset now) =>
-        it with
+    public static PushRecord Denied(PushRecord record, DateTimeOffset now) =>
+        record with
         {
             Until = null,
             Again = now + afterRefusal,

@@ -100,8 +100,8 @@ internal static partial class DuplicateRules
         ((IsBeginning(one) || IsBeginning(other)) && Fingerprint.Normal(one.Text).Length >= LongEnough)
         || (IsSaidBy(one.Title, other) && IsSaidBy(other.Title, one));
 
-    private static bool IsBeginning(NewsText it) =>
-        Fingerprint.Normal(it.Text).StartsWith(Fingerprint.Normal(it.Title), StringComparison.Ordinal);
+    private static bool IsBeginning(NewsText text) =>
+        Fingerprint.Normal(text.Text).StartsWith(Fingerprint.Normal(text.Title), StringComparison.Ordinal);
 
     private static bool IsSaidBy(string title, NewsText other)
     {

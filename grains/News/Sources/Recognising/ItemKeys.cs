@@ -59,12 +59,12 @@ internal static partial class ItemKeys
         var shared = Shared(items);
         return
         [
-            .. items.Select(it =>
+            .. items.Select(item =>
                 Of(
-                    it,
+                    item,
                     scope,
-                    it.Id is { } id && !twice.Contains(id),
-                    AddressOf(it.Link) is { } address && !shared.Contains(address) ? address : null
+                    item.Id is { } id && !twice.Contains(id),
+                    AddressOf(item.Link) is { } address && !shared.Contains(address) ? address : null
                 )
             ),
         ];

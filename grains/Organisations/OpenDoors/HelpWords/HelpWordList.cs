@@ -51,19 +51,21 @@ internal sealed record HelpWordList
     }
 
     /// <summary>True for a number that can be dialled, and an address that is no code.</summary>
-    private static bool LeadsSomewhere(HelpTarget it) =>
-        it.Kind switch
+    private static bool LeadsSomewhere(HelpTarget target) =>
+        target.Kind switch
         {
-            HelpKind.Telephone => it.Target.Any(char.IsAsciiDigit)
-                && it.Target.All(sign => char.IsAsciiDigit(sign) || sign is ' ' or '+'),
-            HelpKind.Page => (it.Target.StartsWith('/') && !it.Target.StartsWith("//", StringComparison.Ordinal))
+            HelpKind.Telephone => target.Target.Any(char.IsAsciiDigit)
+                && target.Target.All(sign => char.IsAsciiDigit(sign) || sign is ' ' or '+'),
+            HelpKind.Page => (
+                target.Target.StartsWith('/') && !target.Target.StartsWith("//", StringComparison.Ordinal)
+            )
                 || (
-                    Uri.TryCreate(it.Target, UriKind.Absolute, out var uri)
+                    Uri.TryCreate(target.Target, UriKind.Absolute, out var uri)
                     && (uri.Scheme == Uri.UriSchemeHttps || uri.Scheme == Uri.UriSchemeHttp)
                 ),
             _ => true,
         };
 
     public HelpWordList With(HelpWordsEvent change) =>
-        change is HelpWordsWritten it ? this with { Hash = it.Hash, Changed = it.At } : this;
+        change is HelpWordsWritten written ? this with { Hash = written.Hash, Changed = written.At } : this;
 }

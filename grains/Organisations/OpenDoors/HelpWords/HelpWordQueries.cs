@@ -12,17 +12,23 @@ internal sealed class HelpWordQueries : Grain, IHelpWordQueries
         var entries = (await GrainFactory.HelpWords.Get(cancellation)).Value?.Entries ?? DefaultHelpWords.All;
         List<FoundHelp> help = [];
         foreach (
-            var it in HelpWordMatches.Of(typed, language == "en" ? entries.AddRange(DefaultHelpWords.English) : entries)
+            var target in HelpWordMatches.Of(
+                typed,
+                language == "en" ? entries.AddRange(DefaultHelpWords.English) : entries
+            )
         )
         {
-            var (title, text, written) = TextsOf(DefaultHelpWords.Translated(it), language);
-            if (title.Length == 0 && it.Kind == HelpKind.Centre)
+            var (title, text, written) = TextsOf(DefaultHelpWords.Translated(target), language);
+            if (title.Length == 0 && target.Kind == HelpKind.Centre)
             {
-                title = (await GrainFactory.Centre(new OrganisationId(it.Target)).Get(cancellation)).Value?.Profile.Name
-                    ?? it.Target;
+                title = (await GrainFactory.Centre(new OrganisationId(target.Target)).Get(cancellation))
+                    .Value
+                    ?.Profile
+                    .Name
+                    ?? target.Target;
             }
 
-            help.Add(new(it.Kind, it.Target, title.Length > 0 ? title : it.Target, text, written));
+            help.Add(new(target.Kind, target.Target, title.Length > 0 ? title : target.Target, text, written));
         }
 
         return [.. help];

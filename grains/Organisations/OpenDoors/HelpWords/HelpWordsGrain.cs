@@ -36,8 +36,9 @@ internal sealed class HelpWordsGrain(
         var editsForCentre = await EditsForCentre(command.By, cancellation);
         var outcome = await Record(
             command,
-            it =>
-                it.Write(command.By, editsForCentre, entries, text.Hash, clock.GetUtcNow())
+            wordList =>
+                wordList
+                    .Write(command.By, editsForCentre, entries, text.Hash, clock.GetUtcNow())
                     .Unless(HelpEntryFields.All.CheckEach(entries, [])),
             AppendExtras.None with
             {

@@ -44,12 +44,12 @@ internal static class MarkdownBlocks
     private static IEnumerable<string> Lines(Block block, bool other) =>
         block switch
         {
-            Heading it => [$"{new string('#', it.Level)} {MarkdownInlines.OnOneLine(it.Words)}"],
-            Paragraph it => MarkdownInlines.Lines(it.Words),
-            Quote it => Lines(it.Blocks, apart: true).Select(line => line.Length == 0 ? ">" : $"> {line}"),
-            Listing it => Items(it, other),
-            CodeBlock it => Fenced(it.Text),
-            Grid it => Table(it),
+            Heading heading => [$"{new string('#', heading.Level)} {MarkdownInlines.OnOneLine(heading.Words)}"],
+            Paragraph paragraph => MarkdownInlines.Lines(paragraph.Words),
+            Quote quote => Lines(quote.Blocks, apart: true).Select(line => line.Length == 0 ? ">" : $"> {line}"),
+            Listing listing => Items(listing, other),
+            CodeBlock codeBlock => Fenced(codeBlock.Text),
+            Grid grid => Table(grid),
             _ => ["___"],
         };
 

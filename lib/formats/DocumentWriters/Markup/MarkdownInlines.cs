@@ -49,17 +49,18 @@ internal static partial class MarkdownInlines
     private static string Written(Inline inline, Inline? next) =>
         inline switch
         {
-            Words it when next is Link && it.Text.EndsWith('!') => $@"{MarkdownEscapes.Of(it.Text[..^1])}\!",
+            Words words when next is Link && words.Text.EndsWith('!') => $@"{MarkdownEscapes.Of(words.Text[..^1])}\!",
 
             // A backtick directly before code would count as part of its opening run, even if it is escaped.
-            Words it when next is Code && it.Text.EndsWith('`') => $"{MarkdownEscapes.Of(it.Text[..^1])}&#96;",
-            Code it when next is Code => Written(new Words(it.Text), next),
-            Words it => MarkdownEscapes.Of(it.Text),
-            Code it => Ticked(it.Text),
-            Link it => it.Words is [Words { Text: var text }] && (text == it.Address || IsMailbox(text, it.Address))
+            Words words when next is Code && words.Text.EndsWith('`') => $"{MarkdownEscapes.Of(words.Text[..^1])}&#96;",
+            Code code when next is Code => Written(new Words(code.Text), next),
+            Words words => MarkdownEscapes.Of(words.Text),
+            Code code => Ticked(code.Text),
+            Link link => link.Words is [Words { Text: var text }]
+            && (text == link.Address || IsMailbox(text, link.Address))
                 ? $"<{text}>"
-                : $"[{Written(it.Words)}]({Address(it.Address)})",
-            Marked it => Marked(it),
+                : $"[{Written(link.Words)}]({Address(link.Address)})",
+            Marked marked => Marked(marked),
             _ => "\\\n",
         };
 
@@ -106,13 +107,13 @@ internal static partial class MarkdownInlines
 
     private static ImmutableArray<Inline> WithoutBreaks(ImmutableArray<Inline> words) =>
         [
-            .. words.Select(it =>
-                it switch
+            .. words.Select(inline =>
+                inline switch
                 {
                     LineBreak => new Words(" "),
                     Marked marked => marked with { Words = WithoutBreaks(marked.Words) },
                     Link link => link with { Words = WithoutBreaks(link.Words) },
-                    _ => it,
+                    _ => inline,
                 }
             ),
         ];
@@ -120,13 +121,13 @@ internal static partial class MarkdownInlines
     /// <summary>A pipe ends a table cell even within code, where it cannot be escaped. Such code becomes plain text.</summary>
     private static ImmutableArray<Inline> WithoutPipesInCode(ImmutableArray<Inline> words) =>
         [
-            .. words.Select(it =>
-                it switch
+            .. words.Select(inline =>
+                inline switch
                 {
                     Code { Text: var text } when text.Contains('|', StringComparison.Ordinal) => new Words(text),
                     Marked marked => marked with { Words = WithoutPipesInCode(marked.Words) },
                     Link link => link with { Words = WithoutPipesInCode(link.Words) },
-                    _ => it,
+                    _ => inline,
                 }
             ),
         ];

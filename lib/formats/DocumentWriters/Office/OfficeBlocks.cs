@@ -39,15 +39,18 @@ internal sealed class OfficeBlocks(OfficeLists lists, OfficeLinks links)
     private IEnumerable<OpenXmlElement> Of(Block block, BlockLayout layout) =>
         block switch
         {
-            Heading it => [Headed(it, layout)],
-            Passages.Paragraph it =>
+            Heading heading => [Headed(heading, layout)],
+            Passages.Paragraph paragraph =>
             [
-                new Paragraph([ParagraphFormatter.Properties(layout, null), .. _words.Of(it.Words)]),
+                new Paragraph([ParagraphFormatter.Properties(layout, null), .. _words.Of(paragraph.Words)]),
             ],
-            Quote it => Of(it.Blocks, layout.InQuote()),
-            Listing it => Items(it, layout),
-            CodeBlock it => [new Paragraph([ParagraphFormatter.Properties(layout, "CodeBlock"), .. Lines(it.Text)])],
-            Grid it => new OfficeTable(_words).Of(it, layout),
+            Quote quote => Of(quote.Blocks, layout.InQuote()),
+            Listing listing => Items(listing, layout),
+            CodeBlock codeBlock =>
+            [
+                new Paragraph([ParagraphFormatter.Properties(layout, "CodeBlock"), .. Lines(codeBlock.Text)]),
+            ],
+            Grid grid => new OfficeTable(_words).Of(grid, layout),
             _ => [new Paragraph(ParagraphFormatter.Properties(layout, "Rule"))],
         };
 

@@ -16,16 +16,19 @@ internal sealed class OfficeInlines(OfficeLinks links)
     private IEnumerable<OpenXmlElement> Of(Inline inline, ImmutableHashSet<Mark> marks, string? style = null) =>
         inline switch
         {
-            Words it => [Run(OfficeParagraphs.TextOf(it.Text.Replace('\n', ' ').Replace('\t', ' ')), marks, style)],
-            Code it => [Run(OfficeParagraphs.TextOf(it.Text.Replace('\t', ' ')), marks, "Code")],
-            LineBreak => [Run(new Break(), marks, style)],
-            Marked it => it.Words.SelectMany(word => Of(word, marks.Add(it.Mark), style)),
-            Link { Address.Length: > LongestAddress } it => it.Words.SelectMany(word => Of(word, marks, style)),
-            Link it =>
+            Words words =>
             [
-                new Hyperlink(it.Words.SelectMany(word => Of(word, marks, "Hyperlink")))
+                Run(OfficeParagraphs.TextOf(words.Text.Replace('\n', ' ').Replace('\t', ' ')), marks, style),
+            ],
+            Code code => [Run(OfficeParagraphs.TextOf(code.Text.Replace('\t', ' ')), marks, "Code")],
+            LineBreak => [Run(new Break(), marks, style)],
+            Marked marked => marked.Words.SelectMany(word => Of(word, marks.Add(marked.Mark), style)),
+            Link { Address.Length: > LongestAddress } link => link.Words.SelectMany(word => Of(word, marks, style)),
+            Link link =>
+            [
+                new Hyperlink(link.Words.SelectMany(word => Of(word, marks, "Hyperlink")))
                 {
-                    Id = links.NameOf(it.Address),
+                    Id = links.NameOf(link.Address),
                     History = true,
                 },
             ],

@@ -24,25 +24,29 @@ internal sealed class HtmlBlocks(SanitizedHtmlWriter page)
     {
         switch (block)
         {
-            case Heading it:
-                Line(string.Create(CultureInfo.InvariantCulture, $"h{it.Level}"), [("id", it.Anchor)], it.Words);
+            case Heading heading:
+                Line(
+                    string.Create(CultureInfo.InvariantCulture, $"h{heading.Level}"),
+                    [("id", heading.Anchor)],
+                    heading.Words
+                );
                 break;
-            case Paragraph it:
-                Line("p", none, it.Words);
+            case Paragraph paragraph:
+                Line("p", none, paragraph.Words);
                 break;
-            case Quote it:
+            case Quote quote:
                 page.Open("blockquote", none);
-                Write(it.Blocks);
+                Write(quote.Blocks);
                 page.Close("blockquote");
                 break;
-            case Listing it:
-                Write(it);
+            case Listing listing:
+                Write(listing);
                 break;
-            case CodeBlock it:
-                Line("pre", none, [new Code(it.Text)]);
+            case CodeBlock codeBlock:
+                Line("pre", none, [new Code(codeBlock.Text)]);
                 break;
-            case Grid it:
-                Write(it);
+            case Grid grid:
+                Write(grid);
                 break;
             default:
                 page.Open("hr", none);

@@ -19,17 +19,17 @@ internal sealed class HtmlInlines(SanitizedHtmlWriter page)
     {
         switch (inline)
         {
-            case Words it:
-                page.Text(it.Text);
+            case Words words:
+                page.Text(words.Text);
                 break;
-            case Code it:
-                Within("code", [], [new Words(it.Text)]);
+            case Code code:
+                Within("code", [], [new Words(code.Text)]);
                 break;
-            case Link it:
-                Within("a", [("href", it.Address)], it.Words);
+            case Link link:
+                Within("a", [("href", link.Address)], link.Words);
                 break;
-            case Marked it:
-                Within(NameOf(it.Mark), [], it.Words);
+            case Marked marked:
+                Within(NameOf(marked.Mark), [], marked.Words);
                 break;
             default:
                 page.Open("br", []);

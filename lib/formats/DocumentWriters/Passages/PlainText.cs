@@ -44,10 +44,10 @@ internal static class PlainText
     private static string Of(Inline inline) =>
         inline switch
         {
-            Words it => it.Text.Replace('\n', ' '),
-            Code it => it.Text,
-            Marked it => Of(it.Words),
-            Link it => Of(it.Words),
+            Words words => words.Text.Replace('\n', ' '),
+            Code code => code.Text,
+            Marked marked => Of(marked.Words),
+            Link link => Of(link.Words),
             _ => " ",
         };
 

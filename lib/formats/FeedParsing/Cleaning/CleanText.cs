@@ -75,15 +75,15 @@ internal sealed record CleanText(
     {
         var said = Fingerprint.Normal($"{title}\n{Plain}");
         List<string> all = [Markdown];
-        foreach (var it in Descriptions)
+        foreach (var block in Descriptions)
         {
-            var normal = Fingerprint.Normal(it.Plain);
+            var normal = Fingerprint.Normal(block.Plain);
             if (
                 !said.Contains(normal, StringComparison.Ordinal)
-                && all.Sum(text => text.Length + 2) + it.Markdown.Length <= LongestBody
+                && all.Sum(text => text.Length + 2) + block.Markdown.Length <= LongestBody
             )
             {
-                all.Add(it.Markdown);
+                all.Add(block.Markdown);
             }
         }
 

@@ -48,29 +48,29 @@ internal static class FeedReader
         }
 
         var root = ElementTree.Of(text, reading.Flaws);
-        foreach (var it in Candidates(root))
+        foreach (var element in Candidates(root))
         {
-            if (it.Name is "rss")
+            if (element.Name is "rss")
             {
-                return Begun(text, reading, RssParser.Read(it, SourceFormat.Rss, reading));
+                return Begun(text, reading, RssParser.Read(element, SourceFormat.Rss, reading));
             }
 
-            if (it.Name is "rdf")
+            if (element.Name is "rdf")
             {
-                return Begun(text, reading, RssParser.Read(it, SourceFormat.Rdf, reading));
+                return Begun(text, reading, RssParser.Read(element, SourceFormat.Rdf, reading));
             }
 
-            if (it.Name is "feed")
+            if (element.Name is "feed")
             {
-                return Begun(text, reading, AtomParser.Read(it, reading));
+                return Begun(text, reading, AtomParser.Read(element, reading));
             }
 
-            if (it.Name is "html" or "body" or "head")
+            if (element.Name is "html" or "body" or "head")
             {
                 return LinkedFeeds.Read(root, reading);
             }
 
-            if (it.Name is "channel")
+            if (element.Name is "channel")
             {
                 return Begun(text, reading, RssParser.Read(root, SourceFormat.Rss, reading));
             }

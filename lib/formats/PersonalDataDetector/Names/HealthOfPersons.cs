@@ -34,18 +34,20 @@ internal static class HealthOfPersons
     public static IEnumerable<HealthStatement> In(string text, bool isNews)
     {
         (PossibleFinding Statement, ImmutableArray<PossibleFinding>.Builder Names)? open = null;
-        foreach (var (it, name) in Statements(text, isNews))
+        foreach (var (finding, name) in Statements(text, isNews))
         {
-            if (open is { } before && before.Statement.Overlaps(it))
+            if (open is { } before && before.Statement.Overlaps(finding))
             {
                 var known =
-                    before.Statement.Known == it.Known ? it.Known : HashOf($"{before.Statement.Known}{it.Known}");
+                    before.Statement.Known == finding.Known
+                        ? finding.Known
+                        : HashOf($"{before.Statement.Known}{finding.Known}");
                 before.Names.Add(name);
                 open = (
                     before.Statement with
                     {
-                        From = Math.Min(before.Statement.From, it.From),
-                        To = Math.Max(before.Statement.To, it.To),
+                        From = Math.Min(before.Statement.From, finding.From),
+                        To = Math.Max(before.Statement.To, finding.To),
                         Known = known,
                     },
                     before.Names
@@ -60,7 +62,7 @@ internal static class HealthOfPersons
 
             var names = ImmutableArray.CreateBuilder<PossibleFinding>();
             names.Add(name);
-            open = (it, names);
+            open = (finding, names);
         }
 
         if (open is { } last)
@@ -90,16 +92,16 @@ internal static class HealthOfPersons
 
             Word? last = null;
             HealthInSentence? health = null;
-            foreach (var it in PersonNames.In(text, sentence))
+            foreach (var personName in PersonNames.In(text, sentence))
             {
                 Word name = new(
-                    sentence.Words[it.First].From,
-                    sentence.Words[it.Last].To,
-                    text[sentence.Words[it.First].From..sentence.Words[it.Last].To]
+                    sentence.Words[personName.First].From,
+                    sentence.Words[personName.Last].To,
+                    text[sentence.Words[personName.First].From..sentence.Words[personName.Last].To]
                 );
                 last = name;
                 health ??= new(sentence, HashOf(text[sentence.Words[0].From..sentence.Words[^1].To]), isNews);
-                if (health.Nearest(it) is { } nearest)
+                if (health.Nearest(personName) is { } nearest)
                 {
                     yield return Stated(text, name, nearest, health.Known);
                     last = null;

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Activities;
 public class ChangingSingleFields(RunningGateway gateway)
 {
     private static bool Has(Reply reply, string field) =>
-        reply.Json.TryGetProperty(field, out var it) && it.ValueKind != JsonValueKind.Null;
+        reply.Json.TryGetProperty(field, out var json) && json.ValueKind != JsonValueKind.Null;
 
     [Fact]
     public async Task leaves_the_others_as_they_are()

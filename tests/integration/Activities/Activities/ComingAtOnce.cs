@@ -149,20 +149,25 @@ public class ComingAtOnce
         {
             switch (change)
             {
-                case ActivityProposed it:
+                case ActivityProposed proposed:
                     (seats[AttendanceMode.Physical], seats[AttendanceMode.Digital]) = (
-                        it.Seats.Physical!.Capacity!.Value,
-                        it.Seats.Digital!.Capacity!.Value
+                        proposed.Seats.Physical!.Capacity!.Value,
+                        proposed.Seats.Digital!.Capacity!.Value
                     );
                     break;
-                case Registered it:
+                case Registered registered:
                     book.Add(
-                        it.Registration,
-                        (it.Mode, it.Party, it.Waits ? RegistrationState.Waitlisted : RegistrationState.Registered)
+                        registered.Registration,
+                        (
+                            registered.Mode,
+                            registered.Party,
+                            registered.Waits ? RegistrationState.Waitlisted : RegistrationState.Registered
+                        )
                     );
                     break;
-                case SeatsChanged it:
-                    it.Changes.ToList()
+                case SeatsChanged changed:
+                    changed
+                        .Changes.ToList()
                         .ForEach(one => book[one.Registration] = (one.Mode, book[one.Registration].Party, one.State));
                     break;
             }
@@ -202,16 +207,16 @@ public class ComingAtOnce
     {
         var ended = answers.OrderBy(it => it.Ended).ToArray();
         var (newest, i) = (0L, 0);
-        foreach (var it in answers.OrderBy(it => it.Began))
+        foreach (var answered in answers.OrderBy(it => it.Began))
         {
-            for (; i < ended.Length && ended[i].Ended < it.Began; i++)
+            for (; i < ended.Length && ended[i].Ended < answered.Began; i++)
             {
                 newest = Math.Max(newest, ended[i].View.Version);
             }
 
-            if (it.View.Version < newest)
+            if (answered.View.Version < newest)
             {
-                yield return $"{it.View.Id} was answered with version {it.View.Version} after {newest} had been seen";
+                yield return $"{answered.View.Id} was answered with version {answered.View.Version} after {newest} had been seen";
             }
         }
     }
@@ -230,12 +235,15 @@ public class ComingAtOnce
         foreach (var (version, change) in history)
         {
             state = state.With(change);
-            foreach (var it in told.GetValueOrDefault(version) ?? [])
+            foreach (var answered in told.GetValueOrDefault(version) ?? [])
             {
-                var then = state.Seats.Find(it.View.Id)!;
-                if ((then.State, then.Mode, state.Seats.PlaceOf(then)) != (it.View.State, it.View.Mode, it.View.Place))
+                var then = state.Seats.Find(answered.View.Id)!;
+                if (
+                    (then.State, then.Mode, state.Seats.PlaceOf(then))
+                    != (answered.View.State, answered.View.Mode, answered.View.Place)
+                )
                 {
-                    yield return $"{it.View.Id} was told {it.View.State} {it.View.Mode} {it.View.Place} at {version}, and was {then.State} {then.Mode} {state.Seats.PlaceOf(then)}";
+                    yield return $"{answered.View.Id} was told {answered.View.State} {answered.View.Mode} {answered.View.Place} at {version}, and was {then.State} {then.Mode} {state.Seats.PlaceOf(then)}";
                 }
             }
         }

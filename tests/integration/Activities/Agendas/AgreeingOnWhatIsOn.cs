@@ -65,16 +65,17 @@ public class AgreeingOnWhatIsOn
     private static void NobodyIsSentToAClosedCentre(RandomNetwork network, Listed[] agenda)
     {
         var onClosedDays = agenda
-            .Where(it =>
-                it.Activity is null
-                && network.Closed.Contains((it.Centres[0], it.Day))
-                && !network.GoingOn.Contains((it.Offering!, it.Day))
+            .Where(listed =>
+                listed.Activity is null
+                && network.Closed.Contains((listed.Centres[0], listed.Day))
+                && !network.GoingOn.Contains((listed.Offering!, listed.Day))
             )
             .ToArray();
-        Assert.All(onClosedDays, it =>
+        Assert.All(onClosedDays, listed =>
             Assert.True(
-                it.State == "cancelled" || (it.State == "ring-first" && !network.Offerings[it.Offering!].IsAtCentre),
-                $"{it}, seed {Trials.Seed}"
+                listed.State == "cancelled"
+                    || (listed.State == "ring-first" && !network.Offerings[listed.Offering!].IsAtCentre),
+                $"{listed}, seed {Trials.Seed}"
             )
         );
     }
@@ -98,9 +99,9 @@ public class AgreeingOnWhatIsOn
         }
 
         foreach (
-            var month in new[] { monday, monday.AddDays(RandomNetwork.Days - 1) }.Select(it => new DateOnly(
-                it.Year,
-                it.Month,
+            var month in new[] { monday, monday.AddDays(RandomNetwork.Days - 1) }.Select(date => new DateOnly(
+                date.Year,
+                date.Month,
                 1
             ))
         )

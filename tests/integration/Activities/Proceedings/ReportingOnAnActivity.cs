@@ -182,7 +182,7 @@ public class ReportingOnAnActivity
         Assert.NotEmpty(ExportFile.Of(report.Sheet, ExportFormat.Docx));
     }
 
-    private static Activity Held(Activity it) => it.Held();
+    private static Activity Held(Activity activity) => activity.Held();
 
     private static Command By(OrganisationId of, string command) => new(Editor(of), command, "");
 

@@ -101,8 +101,9 @@ internal static class ErasedStory
 
     /// <summary>The first start after an older copy was put in place.</summary>
     public static Task<SiloHost> StartRestored(FreshDatabase database, TimeProvider? clock = null) =>
-        SiloHost.Start(database, with: it =>
-            it.AddSingleton(database.Options with { Restored = true, Alone = true })
+        SiloHost.Start(database, with: collection =>
+            collection
+                .AddSingleton(database.Options with { Restored = true, Alone = true })
                 .AddSingleton(clock ?? TestClock.Provider)
         );
 

@@ -238,7 +238,7 @@ public class RestoringErasedTexts
         await Clean(silo);
     }
 
-    private static (string Title, string Text) Text(SectionView it) => (it.Section.Title, it.Text);
+    private static (string Title, string Text) Text(SectionView section) => (section.Section.Title, section.Text);
 
     private static Command By(string what) => new(new(null, Sagatun, Role.Leader, [], null), $"texts-{what}", what);
 

@@ -196,7 +196,7 @@ public class RedactingAResponse
         return there;
     }
 
-    private static (string Title, string Text) Text(SectionView it) => (it.Section.Title, it.Text);
+    private static (string Title, string Text) Text(SectionView section) => (section.Section.Title, section.Text);
 
     private static Caller Reader(OrganisationId of) => new(null, of, Role.Reader, [], null);
 

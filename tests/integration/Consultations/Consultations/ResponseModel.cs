@@ -32,18 +32,18 @@ internal sealed class ResponseModel
     {
         switch (change)
         {
-            case SectionWritten { Section: var it }:
-                if (!_versions.TryGetValue(it.Number, out var versions))
+            case SectionWritten { Section: var section }:
+                if (!_versions.TryGetValue(section.Number, out var versions))
                 {
-                    _versions.Add(it.Number, versions = []);
+                    _versions.Add(section.Number, versions = []);
                 }
 
                 Expect(
-                    it.Version == versions.Count + 1,
-                    $"section {it.Number} went from {versions.Count} to {it.Version}"
+                    section.Version == versions.Count + 1,
+                    $"section {section.Number} went from {versions.Count} to {section.Version}"
                 );
-                Expect(!_isSigning && !_isSubmitted, $"section {it.Number} was written while it was signed");
-                versions.Add(it.Hash);
+                Expect(!_isSigning && !_isSubmitted, $"section {section.Number} was written while it was signed");
+                versions.Add(section.Hash);
                 break;
             case AmendmentProposed { Amendment.Id: var id }:
                 Expect(_open.Add(id), $"amendment {id} twice");
@@ -54,13 +54,13 @@ internal sealed class ResponseModel
             case AmendmentRejected { Id: var id }:
                 Expect(_open.Remove(id), $"amendment {id} was decided before");
                 break;
-            case VerdictGiven { Verdict: { IsSignature: true } it }:
-                Expect(_isSigning, $"{it.Centre} signed before it was asked to");
+            case VerdictGiven { Verdict: { IsSignature: true } verdict }:
+                Expect(_isSigning, $"{verdict.Centre} signed before it was asked to");
                 Expect(
-                    Sections.SequenceEqual(it.Read.Select(read => read.Hash)),
-                    $"{it.Centre} signed what does not stand there"
+                    Sections.SequenceEqual(verdict.Read.Select(read => read.Hash)),
+                    $"{verdict.Centre} signed what does not stand there"
                 );
-                _signed[it.Centre] = it.Read.ToDictionary(read => read.Number, read => read.Hash);
+                _signed[verdict.Centre] = verdict.Read.ToDictionary(read => read.Number, read => read.Hash);
                 break;
             case SigningBegun:
                 Expect(_open.Count == 0, "signed with amendments open");

@@ -107,6 +107,6 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
     private async Task<IReadOnlyList<JsonElement>> Waiting() =>
         [.. (await Editor.Get($"/v1/centres/{Centre}/waiting")).IsStatus(200).Items];
 
-    private static (string?, string?, string?) Said(JsonElement it, string id) =>
-        (it.GetProperty("type").GetString(), it.GetProperty("title").GetString(), it.GetProperty(id).GetString());
+    private static (string?, string?, string?) Said(JsonElement json, string id) =>
+        (json.GetProperty("type").GetString(), json.GetProperty("title").GetString(), json.GetProperty(id).GetString());
 }

@@ -80,23 +80,23 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         var had = _subscriber.Has.ToArray();
         Assert.Equal(
             [(false, false, false), (true, false, false), (false, true, false), (false, false, true)],
-            had.Select(it =>
+            had.Select(received =>
                 (
-                    it.Text.Contains("på torsdag", StringComparison.Ordinal),
-                    it.Text.Contains("på fredag", StringComparison.Ordinal),
-                    it.Text.Contains("deleted-entry", StringComparison.Ordinal)
+                    received.Text.Contains("på torsdag", StringComparison.Ordinal),
+                    received.Text.Contains("på fredag", StringComparison.Ordinal),
+                    received.Text.Contains("deleted-entry", StringComparison.Ordinal)
                 )
             )
         );
         Assert.Equal(shown, had[2].Body);
         Assert.All(had, it => Assert.True(it.IsSignedWith("hemmelig æøå")));
-        Assert.All(had, it =>
+        Assert.All(had, received =>
             Assert.Equal(
                 (
                     "application/atom+xml; charset=utf-8",
                     $"<{gateway.Public.Http.BaseAddress}websub>; rel=\"hub\", <{Topic}>; rel=\"self\""
                 ),
-                (it.Type, it.Link)
+                (received.Type, received.Link)
             )
         );
     }

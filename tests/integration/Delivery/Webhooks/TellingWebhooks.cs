@@ -40,18 +40,18 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
             told.Select(it => (it.Data.GetProperty("type").GetString()!, it.Data.GetProperty("deleted").GetBoolean()))
         );
         var changes = (await gateway.Public.Get(here)).Items.ToDictionary(it => it.GetProperty("seq").GetInt64());
-        foreach (var it in told)
+        foreach (var delivered in told)
         {
-            Assert.Equal("application/cloudevents+json; charset=utf-8", it.Type);
-            Assert.Equal(1, it.SignedWith(secret));
-            Assert.Equal(0, it.SignedWith($"whsec_{Convert.ToBase64String(new byte[32])}"));
-            var cloud = it.Event;
+            Assert.Equal("application/cloudevents+json; charset=utf-8", delivered.Type);
+            Assert.Equal(1, delivered.SignedWith(secret));
+            Assert.Equal(0, delivered.SignedWith($"whsec_{Convert.ToBase64String(new byte[32])}"));
+            var cloud = delivered.Event;
             Assert.Equal(
                 (
                     "1.0",
-                    it.Id,
+                    delivered.Id,
                     $"{gateway.Public.Http.BaseAddress}v1/changes",
-                    $"no.recoveryknutepunkt.{it.Data.GetProperty("type").GetString()}.v1",
+                    $"no.recoveryknutepunkt.{delivered.Data.GetProperty("type").GetString()}.v1",
                     $"update/{id}",
                     "application/json"
                 ),
@@ -68,9 +68,9 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
                 cloud.GetProperty("time").GetDateTimeOffset(),
                 cloud.GetProperty("timestamp").GetDateTimeOffset()
             );
-            foreach (var member in changes[it.Seq].EnumerateObject())
+            foreach (var member in changes[delivered.Seq].EnumerateObject())
             {
-                Assert.True(it.Data.TryGetProperty(member.Name, out var same), member.Name);
+                Assert.True(delivered.Data.TryGetProperty(member.Name, out var same), member.Name);
                 Assert.Equal(
                     member.Name == "at" ? member.Value.GetDateTimeOffset().ToString("O") : member.Value.ToString(),
                     member.Name == "at" ? same.GetDateTimeOffset().ToString("O") : same.ToString()
@@ -176,9 +176,9 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         await Registered();
         var taking = false;
         var first = (await RunningGateway.Draft(_editor, _centre, "Den første")).Text("id");
-        _receiver.Answers = it =>
+        _receiver.Answers = delivered =>
             Task.FromResult(
-                !Volatile.Read(ref taking) && it.Event.GetProperty("subject").GetString() == $"update/{first}"
+                !Volatile.Read(ref taking) && delivered.Event.GetProperty("subject").GetString() == $"update/{first}"
                     ? 400
                     : 204
             );
@@ -494,7 +494,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         (await _editor.Get(there)).IsProblem(404, "webhook.not_found");
     }
 
-    private static string Body(Delivered it) => Convert.ToBase64String(it.Body);
+    private static string Body(Delivered delivered) => Convert.ToBase64String(delivered.Body);
 
     private Delivered[] Of(string update) =>
         [.. _receiver.Told.Where(it => it.Event.GetProperty("subject").GetString() == $"update/{update}")];

@@ -58,10 +58,10 @@ internal sealed class Corpus
         operations = [.. description.Operations];
         targets = operations.ToDictionary(
             it => it.Name,
-            it =>
+            operation =>
                 Enumerable
                     .Repeat(
-                        description.Done.TryGetValue(it.Name, out var done) ? done.Address : Example(it),
+                        description.Done.TryGetValue(operation.Name, out var done) ? done.Address : Example(operation),
                         Remembered
                     )
                     .ToArray()
@@ -282,11 +282,11 @@ internal sealed class Corpus
         value is JsonArray list ? string.Join(',', list.Select(it => $"{it}")) : $"{value}";
 
     private static string Example(DescribedOperation operation) =>
-        Regex.Replace(operation.Path, @"\{([^}]*)\}", it =>
+        Regex.Replace(operation.Path, @"\{([^}]*)\}", match =>
             operation
                 .Operation.GetProperty("parameters")
                 .EnumerateArray()
-                .First(parameter => parameter.GetProperty("name").GetString() == it.Groups[1].Value)
+                .First(parameter => parameter.GetProperty("name").GetString() == match.Groups[1].Value)
                 is var parameter
             && parameter.TryGetProperty("example", out var example)
                 ? example.ToString()

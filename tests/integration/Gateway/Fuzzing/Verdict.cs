@@ -20,13 +20,13 @@ internal static partial class Verdict
                 ? null
                 : "closed without an answer"
             : replies
-                .Select(it =>
-                    Of(attempt, it)
+                .Select(reply =>
+                    Of(attempt, reply)
                     ?? (
-                        attempt.IsBroken || it.Header("Content-Type") == "text/event-stream"
+                        attempt.IsBroken || reply.Header("Content-Type") == "text/event-stream"
                             ? null
                             : description
-                                .Drift(new(attempt.Method, attempt.Target.TrimEnd('?'), null, null), it)
+                                .Drift(new(attempt.Method, attempt.Target.TrimEnd('?'), null, null), reply)
                                 .FirstOrDefault()
                     )
                 )

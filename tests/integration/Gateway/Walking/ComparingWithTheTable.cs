@@ -50,8 +50,8 @@ public class ComparingWithTheTable(RunningGateway gateway)
 
         // What hubs elsewhere ask and tell is let in by the address that only they know.
         string[] ofHubs = ["answerHub", "hearHub"];
-        Assert.All(walks, it =>
-            Assert.Equal(ApiConcepts.Operations.All.Select(it => it.Name).Except(ofHubs).Order(), it.Tried.Order())
+        Assert.All(walks, walker =>
+            Assert.Equal(ApiConcepts.Operations.All.Select(it => it.Name).Except(ofHubs).Order(), walker.Tried.Order())
         );
         (await gateway.Public.Get("/health/live")).IsStatus(200);
         (await gateway.Public.Get("/health/ready")).IsStatus(200);

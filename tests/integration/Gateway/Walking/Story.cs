@@ -660,8 +660,8 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
                 delivery = (await gateway.Operator.Get($"{there}/deliveries")).Items.FirstOrDefault(it =>
                     it.GetProperty("seq").GetInt64() > 0 && it.GetProperty("state").GetString() == "delivered"
                 )
-                    is { ValueKind: JsonValueKind.Object } it
-                    ? it.GetProperty("id").GetString()
+                    is { ValueKind: JsonValueKind.Object } json
+                    ? json.GetProperty("id").GetString()
                     : null
             )
                 is not null

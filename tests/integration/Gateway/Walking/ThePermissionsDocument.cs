@@ -75,9 +75,9 @@ public class ThePermissionsDocument(RunningGateway gateway)
         return text.ToString();
     }
 
-    private static string PermissionOf(Operation it) =>
-        it.Permission is { } needed ? $"`{needed}`"
-        : it.PermissionForMore is { } more ? $"`{more}` to see more than the public"
+    private static string PermissionOf(Operation operation) =>
+        operation.Permission is { } needed ? $"`{needed}`"
+        : operation.PermissionForMore is { } more ? $"`{more}` to see more than the public"
         : "";
 
     private static string Least(Operation of, Role role) =>

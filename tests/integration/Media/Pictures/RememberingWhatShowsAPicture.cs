@@ -31,10 +31,10 @@ public class RememberingWhatShowsAPicture
         ];
         await Task.WhenAll(
             items.Select(
-                async (it, i) =>
+                async (grain, i) =>
                 {
                     UpdateDraft draft = new(Sagatun, new([new("nb", "Bål", "Kom.")], [], [], [], Picture: picture), []);
-                    Assert.True((await it.Draft(By($"draft-{i}"), draft, none)).Succeeded);
+                    Assert.True((await grain.Draft(By($"draft-{i}"), draft, none)).Succeeded);
                 }
             )
         );

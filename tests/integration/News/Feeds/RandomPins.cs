@@ -175,27 +175,28 @@ public sealed class RandomPins
             Version = version;
             switch (change)
             {
-                case EntryJoined it:
+                case EntryJoined joined:
                     Assert.Equal(
-                        int.Parse(it.Update.Value[^4..], System.Globalization.CultureInfo.InvariantCulture) % 3 == 0,
-                        it.Stands < Standing.Of(1)
+                        int.Parse(joined.Update.Value[^4..], System.Globalization.CultureInfo.InvariantCulture) % 3
+                            == 0,
+                        joined.Stands < Standing.Of(1)
                     );
-                    _present.Add(it.Update.Value, ((it.Stands ?? Standing.Of(version), version), null));
+                    _present.Add(joined.Update.Value, ((joined.Stands ?? Standing.Of(version), version), null));
                     break;
-                case EntryChanged it:
-                    Assert.Contains(it.Update.Value, _present.Keys);
+                case EntryChanged changed:
+                    Assert.Contains(changed.Update.Value, _present.Keys);
                     break;
-                case EntryLeft it:
-                    Assert.True(_present.Remove(it.Update.Value));
+                case EntryLeft left:
+                    Assert.True(_present.Remove(left.Update.Value));
                     break;
-                case EntryPinned it:
-                    Assert.NotEqual(it.Until, _present[it.Update.Value].Until);
-                    Assert.True(it.Until > at);
-                    _present[it.Update.Value] = (_present[it.Update.Value].Place, it.Until);
+                case EntryPinned pinned:
+                    Assert.NotEqual(pinned.Until, _present[pinned.Update.Value].Until);
+                    Assert.True(pinned.Until > at);
+                    _present[pinned.Update.Value] = (_present[pinned.Update.Value].Place, pinned.Until);
                     break;
-                case EntryUnpinned it:
-                    Assert.NotNull(_present[it.Update.Value].Until);
-                    _present[it.Update.Value] = (_present[it.Update.Value].Place, null);
+                case EntryUnpinned unpinned:
+                    Assert.NotNull(_present[unpinned.Update.Value].Until);
+                    _present[unpinned.Update.Value] = (_present[unpinned.Update.Value].Place, null);
                     break;
                 default:
                     throw new InvalidOperationException($"{change.GetType().Name} is new here");

@@ -76,9 +76,9 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
         var imported = proposal.GetProperty("update").GetString()!;
         Assert.Equal(own, proposal.GetProperty("into").GetString());
         Assert.Equal(2, (await Listed()).Count);
-        Assert.Contains((await Editor.Get($"/v1/centres/{Centre}/notices")).Items, it =>
-            it.GetProperty("type").GetString() == "source.merge_proposed"
-            && it.GetProperty("update").GetString() == imported
+        Assert.Contains((await Editor.Get($"/v1/centres/{Centre}/notices")).Items, json =>
+            json.GetProperty("type").GetString() == "source.merge_proposed"
+            && json.GetProperty("update").GetString() == imported
         );
 
         var update = await Editor.Get($"/v1/updates/{imported}");

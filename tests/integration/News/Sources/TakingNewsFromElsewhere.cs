@@ -150,10 +150,10 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         Assert.Equal(
             [("Kafé", 1), ("Tur", 2)],
             updates
-                .Select(it =>
+                .Select(reply =>
                     (
-                        it.Json.GetProperty("texts")[0].GetProperty("title").GetString()!,
-                        it.Json.GetProperty("revision").GetInt32()
+                        reply.Json.GetProperty("texts")[0].GetProperty("title").GetString()!,
+                        reply.Json.GetProperty("revision").GetInt32()
                     )
                 )
                 .Order()
@@ -279,10 +279,10 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
             [("native", null), ("imported", "https://example.org/1")],
             json.RootElement.GetProperty("items")
                 .EnumerateArray()
-                .Select(it =>
+                .Select(element =>
                     (
-                        it.GetProperty("_network").GetProperty("origin").GetString()!,
-                        it.TryGetProperty("external_url", out var link) ? link.GetString() : null
+                        element.GetProperty("_network").GetProperty("origin").GetString()!,
+                        element.TryGetProperty("external_url", out var link) ? link.GetString() : null
                     )
                 )
         );

@@ -23,10 +23,10 @@ public class ImpatientGateway : RunningGateway
     {
         // Kestrel's own limit would do here, too; it does not for who took much before, as one who follows has.
         services.PostConfigure<KestrelServerOptions>(it => it.Limits.MinResponseDataRate = null);
-        services.Configure<SocketTransportOptions>(it =>
+        services.Configure<SocketTransportOptions>(options =>
         {
-            it.MaxWriteBufferSize = 4096;
-            it.CreateBoundListenSocket = endpoint =>
+            options.MaxWriteBufferSize = 4096;
+            options.CreateBoundListenSocket = endpoint =>
             {
                 var socket = SocketTransportOptions.CreateDefaultBoundListenSocket(endpoint);
                 socket.SendBufferSize = 4096;

@@ -32,10 +32,10 @@ public class ReadingNotices
             ["activity.invited", "response.begun", "activity.confirmed", "response.frozen", "activity.reshaped"],
             all.Select(it => it.Type)
         );
-        Assert.All(all, it =>
+        Assert.All(all, notice =>
             Assert.Equal(
-                it.Type[0] == 'a' ? (null, activity) : ((ConsultationId?)hearing, (ActivityId?)null),
-                (it.Consultation, it.Activity)
+                notice.Type[0] == 'a' ? (null, activity) : ((ConsultationId?)hearing, (ActivityId?)null),
+                (notice.Consultation, notice.Activity)
             )
         );
         Assert.Equal(all.Select(it => it.Seq).Order(), all.Select(it => it.Seq));

@@ -173,9 +173,9 @@ public class RotatingAKey(RunningGateway gateway)
         );
         Assert.Equal(winner.Text("id"), listed[first.Text("id")].GetProperty("successor").GetString());
         (await gateway.Public.With(winner.Text("key")).Get("/v1/centres")).IsStatus(200);
-        var live = listed.Values.Where(it =>
-            it.GetProperty("label").GetString() == "l"
-            && it.GetProperty("revoked").ValueKind == System.Text.Json.JsonValueKind.Null
+        var live = listed.Values.Where(json =>
+            json.GetProperty("label").GetString() == "l"
+            && json.GetProperty("revoked").ValueKind == System.Text.Json.JsonValueKind.Null
         );
         Assert.Equal(
             new[] { first.Text("id"), winner.Text("id") }.Order(),

@@ -92,8 +92,8 @@ public class ReportingOnANetwork(RunningGateway gateway)
                     networks = new[] { network },
                 }
             );
-        async Task<Reply> Publish(Reply it) =>
-            await gateway.Operator.Post($"/v1/updates/{it.Text("id")}/publish", null, ("If-Match", it.Tag!));
+        async Task<Reply> Publish(Reply reply) =>
+            await gateway.Operator.Post($"/v1/updates/{reply.Text("id")}/publish", null, ("If-Match", reply.Tag!));
         var none = (await gateway.Public.Get($"/v1/networks/{network}/report"))
             .Json.GetProperty("updates")
             .GetRawText();

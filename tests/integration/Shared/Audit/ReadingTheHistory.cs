@@ -272,7 +272,7 @@ public class ReadingTheHistory(RunningGateway gateway)
         );
     }
 
-    private static long Position(JsonElement it) => it.GetProperty("position").GetInt64();
+    private static long Position(JsonElement json) => json.GetProperty("position").GetInt64();
 
     private static List<(string Stream, string Type)> Seen(Reply reply) =>
         [

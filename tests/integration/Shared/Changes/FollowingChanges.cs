@@ -18,9 +18,9 @@ public partial class FollowingChanges(RunningGateway gateway)
         var page = await gateway.Public.Get(next);
         var seqs = page.Items.Select(it => it.GetProperty("seq").GetInt64()).ToArray();
         Assert.Equal(seqs.Order(), seqs);
-        Assert.Contains(page.Items, it =>
-            it.GetProperty("type").GetString() == "update.published"
-            && it.GetProperty("id").GetString() == update.Text("id")
+        Assert.Contains(page.Items, json =>
+            json.GetProperty("type").GetString() == "update.published"
+            && json.GetProperty("id").GetString() == update.Text("id")
         );
     }
 

@@ -239,17 +239,17 @@ public class KeepingACopy(BusyGateway gateway, ITestOutputHelper output) : IClas
                 1 => (
                     await membership.Sync(command, roles[random.Next(roles.Length)], null, CancellationToken.None)
                 ).Code,
-                2 when (await Grains.Network(network).Get(CancellationToken.None)).Value is { } it => (
+                2 when (await Grains.Network(network).Get(CancellationToken.None)).Value is { } view => (
                     await Grains
                         .Network(network)
-                        .Put(command, it.Profile with { Goals = [$"Mål {i}"] }, CancellationToken.None)
+                        .Put(command, view.Profile with { Goals = [$"Mål {i}"] }, CancellationToken.None)
                 )
                     .Refusal
                     ?.Code,
-                _ when (await Grains.Centre(centre).Get(CancellationToken.None)).Value is { } it => (
+                _ when (await Grains.Centre(centre).Get(CancellationToken.None)).Value is { } view => (
                     await Grains
                         .Centre(centre)
-                        .Put(command, it.Profile with { Summary = $"Nå {i}" }, CancellationToken.None)
+                        .Put(command, view.Profile with { Summary = $"Nå {i}" }, CancellationToken.None)
                 )
                     .Refusal
                     ?.Code,

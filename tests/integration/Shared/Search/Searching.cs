@@ -324,9 +324,9 @@ public class Searching(RunningGateway gateway)
         Assert.Equal("centre", Kinds(all)[0]);
         Assert.Equal(["activity", "centre", "consultation", "network"], Kinds(all).Where(it => it != "update").Order());
         Assert.Equal(["consultation"], Kinds(await Found($"q={name} departement&kind=consultation")));
-        foreach (var it in all.Items)
+        foreach (var json in all.Items)
         {
-            Assert.Equal(200, (await gateway.Public.Get(it.GetProperty("url").GetString()!)).Status);
+            Assert.Equal(200, (await gateway.Public.Get(json.GetProperty("url").GetString()!)).Status);
         }
     }
 

@@ -13,13 +13,13 @@ public sealed class FollowingASelection(RunningGateway shared)
 
     [Theory, OnDatabases]
     public Task tells_webhooks_and_subscribers(DatabaseKind kind) =>
-        GatewayOnDatabase.Run(kind, shared, it =>
+        GatewayOnDatabase.Run(kind, shared, gateway =>
             Task.WhenAll(
-                NewsByWebhook(it),
-                AgendaByWebhook(it),
-                NewsByWebSub(it),
-                AgendaByWebSub(it),
-                OpenConsultations(it)
+                NewsByWebhook(gateway),
+                AgendaByWebhook(gateway),
+                NewsByWebSub(gateway),
+                AgendaByWebSub(gateway),
+                OpenConsultations(gateway)
             )
         );
 

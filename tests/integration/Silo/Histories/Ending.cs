@@ -70,7 +70,7 @@ internal sealed class Ending(
             foreach (var (filter, fits) in Filters())
             {
                 var list = await grains.UpdateQueries.List(
-                    by is { } it ? Watcher.Reader(it) : Caller.Public,
+                    by is { } id ? Watcher.Reader(id) : Caller.Public,
                     filter,
                     null,
                     Whole,
@@ -100,15 +100,15 @@ internal sealed class Ending(
     {
         UpdateFilter any = new(null, null, null, null, null, null, null, null);
         yield return (any, _ => true);
-        foreach (var it in Scene.Centres)
+        foreach (var id in Scene.Centres)
         {
-            yield return (any with { Centre = it }, model => model.Behind.Contains(it));
-            yield return (any with { Owner = it }, model => model.Owner == it);
+            yield return (any with { Centre = id }, model => model.Behind.Contains(id));
+            yield return (any with { Owner = id }, model => model.Owner == id);
         }
 
-        foreach (var it in Scene.Networks)
+        foreach (var id in Scene.Networks)
         {
-            yield return (any with { Network = it }, model => model.Content.Networks.Contains(it));
+            yield return (any with { Network = id }, model => model.Content.Networks.Contains(id));
         }
 
         foreach (var it in Scene.Topics)
@@ -117,24 +117,24 @@ internal sealed class Ending(
         }
 
         foreach (
-            var it in (UpdateState[])
+            var state in (UpdateState[])
                 [UpdateState.Draft, UpdateState.Inviting, UpdateState.Published, UpdateState.Withdrawn]
         )
         {
-            yield return (any with { State = it }, model => model.State == it);
+            yield return (any with { State = state }, model => model.State == state);
         }
     }
 
-    private bool Sees(OrganisationId? by, Model it) =>
-        (it.State == UpdateState.Published && !it.IsForMembers)
+    private bool Sees(OrganisationId? by, Model model) =>
+        (model.State == UpdateState.Published && !model.IsForMembers)
         || (
             by is { } organisation
             && (
-                it.Concerns(organisation)
+                model.Concerns(organisation)
                 || (
-                    it.State == UpdateState.Published
+                    model.State == UpdateState.Published
                     && belongings.Any(of =>
-                        of.Member == organisation && of.IsMember && it.Content.Networks.Contains(of.Network)
+                        of.Member == organisation && of.IsMember && model.Content.Networks.Contains(of.Network)
                     )
                 )
             )
@@ -148,8 +148,8 @@ internal sealed class Ending(
                 .Order(StringComparer.Ordinal),
         ];
 
-    private static string Line(UpdateId update, Model it) =>
-        Line(update, it.Revision, it.Behind, it.Content.Topics, it.Texts.Select(text => text.Title));
+    private static string Line(UpdateId update, Model model) =>
+        Line(update, model.Revision, model.Behind, model.Content.Topics, model.Texts.Select(text => text.Title));
 
     private static string Line(
         UpdateId update,

@@ -30,42 +30,44 @@ internal sealed record Model
     public IEnumerable<OrganisationId> Behind =>
         [Owner, .. Asked.Where(it => it.Consent == ConsentState.Accepted).Select(it => it.Id)];
 
-    public bool Concerns(OrganisationId it) => it == Owner || Asked.Any(asked => asked.Id == it);
+    public bool Concerns(OrganisationId id) => id == Owner || Asked.Any(asked => asked.Id == id);
 
     /// <summary>After a command that was accepted.</summary>
     public Model After(object asked) =>
         asked switch
         {
-            UpdateDraft it => (
+            UpdateDraft draft => (
                 this with
                 {
                     State = UpdateState.Draft,
-                    Owner = it.Owner,
+                    Owner = draft.Owner,
                     Revision = 1,
-                    Content = it.Content,
+                    Content = draft.Content,
                 }
             )
                 .Saying()
-                .Asking(it.Invite),
-            UpdateChange it => Changed(it).Asking(it.Invite ?? []),
-            Answering it => this with
+                .Asking(draft.Invite),
+            UpdateChange change => Changed(change).Asking(change.Invite ?? []),
+            Answering answering => this with
             {
                 Asked =
                 [
-                    .. Asked.Select(other => other.Id == it.Centre ? other with { Consent = Of(it.Answer) } : other),
+                    .. Asked.Select(other =>
+                        other.Id == answering.Centre ? other with { Consent = Of(answering.Answer) } : other
+                    ),
                 ],
-                Unconfirmed = Unconfirmed.Remove(it.Centre),
+                Unconfirmed = Unconfirmed.Remove(answering.Centre),
             },
             Publishing => this with { State = UpdateState.Published, PublishAt = null },
-            Scheduling it => this with { PublishAt = it.At },
+            Scheduling scheduling => this with { PublishAt = scheduling.At },
             Unscheduling => this with { PublishAt = null },
             Withdrawing => this with { State = UpdateState.Withdrawn, PublishAt = null },
-            RedactionRequest it => this with
+            RedactionRequest request => this with
             {
                 Redacted = Redacted.Union(
                     Said.Where(said =>
-                            said.Revision == it.Revision
-                            && (it.Languages.IsEmpty || it.Languages.Contains(said.Text.Language))
+                            said.Revision == request.Revision
+                            && (request.Languages.IsEmpty || request.Languages.Contains(said.Text.Language))
                         )
                         .Select(said => said.Text)
                 ),
@@ -82,16 +84,17 @@ internal sealed record Model
         && Unconfirmed.SetEquals(other.Unconfirmed);
 
     /// <summary>What is not as somebody was shown it. A text that was redacted since may be missing there.</summary>
-    public string? Differs(UpdateView it, ImmutableHashSet<UpdateText> redactedSince) =>
-        it.State != State ? $"state {it.State}, not {State}"
-        : it.Revision != Revision ? $"revision {it.Revision}, not {Revision}"
-        : !it.Centres.SequenceEqual([new(Owner, ConsentState.Owner), .. Asked])
-            ? $"centres {string.Join(", ", it.Centres)}, not {string.Join(", ", Asked)}"
-        : !IsSame(it.Content with { Texts = [] }, Content with { Texts = [] }) ? $"content {it.Content}, not {Content}"
-        : !it.Content.Texts.All(Texts.Contains)
-        || !Texts.All(text => it.Content.Texts.Contains(text) || redactedSince.Contains(text))
+    public string? Differs(UpdateView update, ImmutableHashSet<UpdateText> redactedSince) =>
+        update.State != State ? $"state {update.State}, not {State}"
+        : update.Revision != Revision ? $"revision {update.Revision}, not {Revision}"
+        : !update.Centres.SequenceEqual([new(Owner, ConsentState.Owner), .. Asked])
+            ? $"centres {string.Join(", ", update.Centres)}, not {string.Join(", ", Asked)}"
+        : !IsSame(update.Content with { Texts = [] }, Content with { Texts = [] })
+            ? $"content {update.Content}, not {Content}"
+        : !update.Content.Texts.All(Texts.Contains)
+        || !Texts.All(text => update.Content.Texts.Contains(text) || redactedSince.Contains(text))
             ? "other texts"
-        : it.PublishAt is { } at && at.Ticks / 10 != PublishAt?.Ticks / 10
+        : update.PublishAt is { } at && at.Ticks / 10 != PublishAt?.Ticks / 10
             ? $"to be published at {at:O}, not {PublishAt:O}"
         : null;
 
@@ -116,14 +119,14 @@ internal sealed record Model
             ];
     }
 
-    private Model Changed(UpdateChange it)
+    private Model Changed(UpdateChange change)
     {
         UpdateContent content = new(
-            it.Texts ?? Content.Texts,
-            it.Topics ?? Content.Topics,
-            it.Tags ?? Content.Tags,
-            it.Networks ?? Content.Networks,
-            it.Audience ?? Content.Audience
+            change.Texts ?? Content.Texts,
+            change.Topics ?? Content.Topics,
+            change.Tags ?? Content.Tags,
+            change.Networks ?? Content.Networks,
+            change.Audience ?? Content.Audience
         );
         return IsSame(content, Content)
             ? this

@@ -119,15 +119,15 @@ internal sealed class Timeline
     private static IEnumerable<(int? Number, List<RecordedEvent> Events)> Grouped(ImmutableArray<RecordedEvent> events)
     {
         List<RecordedEvent> group = [];
-        foreach (var it in events)
+        foreach (var change in events)
         {
-            if (group.Count > 0 && (group[0].Person != it.Person || it.Person is null))
+            if (group.Count > 0 && (group[0].Person != change.Person || change.Person is null))
             {
                 yield return (Book.NumberOf(group[0].Person), group);
                 group = [];
             }
 
-            group.Add(it);
+            group.Add(change);
         }
 
         if (group.Count > 0)
@@ -150,17 +150,17 @@ internal sealed class Belonging
     )
     {
         (Network, Member) = (network, member);
-        foreach (var it in events)
+        foreach (var change in events)
         {
-            var act = Book.NumberOf(it.Person) is { } number ? acts[number] : null;
+            var act = Book.NumberOf(change.Person) is { } number ? acts[number] : null;
             var effect = act is null ? Effect.AtTheStart : new(act.Sent, act.Answered, true);
             _effects.Add(
-                (effect, it.Type == "membership.agreed" || (it.Type == "membership.role_changed" && IsMember))
+                (effect, change.Type == "membership.agreed" || (change.Type == "membership.role_changed" && IsMember))
             );
             Recorded.AddRange(act is null ? [] : [act]);
-            if (act is not null && (act.Refusal is not null || act.Position != it.Position))
+            if (act is not null && (act.Refusal is not null || act.Position != change.Position))
             {
-                Wrong.Add($"{act} is in the journal at {it.Position}");
+                Wrong.Add($"{act} is in the journal at {change.Position}");
             }
         }
     }

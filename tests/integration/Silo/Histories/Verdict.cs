@@ -104,9 +104,10 @@ internal sealed class Verdict(IReadOnlyDictionary<UpdateId, Timeline> timelines,
         foreach (
             var title in entry.Titles.Where(title =>
                 !history.MayBe(
-                    it =>
-                        it.Content.Texts.Concat(it.Said.Select(said => said.Text))
-                            .Any(text => text.Title == title && !it.Redacted.Contains(text)),
+                    model =>
+                        model
+                            .Content.Texts.Concat(model.Said.Select(said => said.Text))
+                            .Any(text => text.Title == title && !model.Redacted.Contains(text)),
                     seen
                 )
             )
@@ -135,6 +136,6 @@ internal sealed class Verdict(IReadOnlyDictionary<UpdateId, Timeline> timelines,
             && belongings.Any(it => it.Member == by && networks.Contains(it.Network) && it.MayBe(seen));
     }
 
-    private static string Say(Seen it, string what) =>
-        $"{(it.As is { } by ? by.Value : "the public")} saw in {it.Source} [{it.Began}, {it.Ended}]: {what}";
+    private static string Say(Seen seen, string what) =>
+        $"{(seen.As is { } by ? by.Value : "the public")} saw in {seen.Source} [{seen.Began}, {seen.Ended}]: {what}";
 }

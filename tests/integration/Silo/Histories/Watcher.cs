@@ -123,7 +123,7 @@ internal sealed class Watcher(IGrainFactory grains, Book book, int number, Known
         );
         var began = book.Now();
         var list = await grains.UpdateQueries.List(
-            by is { } it ? Reader(it) : Caller.Public,
+            by is { } id ? Reader(id) : Caller.Public,
             filter,
             null,
             Whole,
@@ -140,7 +140,9 @@ internal sealed class Watcher(IGrainFactory grains, Book book, int number, Known
         }
 
         var began = book.Now();
-        var outcome = await grains.Update(id).Get(by is { } it ? Reader(it) : Caller.Public, none);
+        var outcome = await grains
+            .Update(id)
+            .Get(by is { } organisationId ? Reader(organisationId) : Caller.Public, none);
         if (outcome.Succeeded)
         {
             Note(
@@ -171,21 +173,29 @@ internal sealed class Watcher(IGrainFactory grains, Book book, int number, Known
 
     public static Caller Reader(OrganisationId of) => new(null, of, Role.Reader, [], null);
 
-    private static Shown Of(FeedEntry it) =>
-        new(it.Update, it.Revision, [.. it.Texts.Select(text => text.Title)], it.Centres, [], null, it.Place);
-
-    private static Shown Of(UpdateView it, IEnumerable<string> titles) =>
+    private static Shown Of(FeedEntry entry) =>
         new(
-            it.Id,
-            it.Revision,
+            entry.Update,
+            entry.Revision,
+            [.. entry.Texts.Select(text => text.Title)],
+            entry.Centres,
+            [],
+            null,
+            entry.Place
+        );
+
+    private static Shown Of(UpdateView update, IEnumerable<string> titles) =>
+        new(
+            update.Id,
+            update.Revision,
             [.. titles],
             [
-                .. it
+                .. update
                     .Centres.Where(centre => centre.Consent is ConsentState.Owner or ConsentState.Accepted)
                     .Select(centre => centre.Id),
             ],
-            it.Content.Networks,
-            it.Content.Audience,
+            update.Content.Networks,
+            update.Content.Audience,
             0
         );
 

@@ -92,23 +92,23 @@ internal static class Example
             activity.Register(Person(number, shareOf), Id(number), Come(mode, party, shareOf), [], Noon)
         );
 
-    public static Registration Of(this Activity it, int number) => it.Seats.Find(Id(number))!;
+    public static Registration Of(this Activity activity, int number) => activity.Seats.Find(Id(number))!;
 
-    public static Activity After(this Activity it, Func<Activity, Decision<ActivityEvent>> decide) =>
-        it.After(decide(it));
+    public static Activity After(this Activity activity, Func<Activity, Decision<ActivityEvent>> decide) =>
+        activity.After(decide(activity));
 
     /// <summary>The state after what was decided, which must not be a refusal.</summary>
-    public static Activity After(this Activity it, Decision<ActivityEvent> decision) =>
+    public static Activity After(this Activity activity, Decision<ActivityEvent> decision) =>
         decision.Refusal is { } refusal
             ? throw new InvalidOperationException($"{refusal.Code}: {refusal.Detail}")
-            : decision.Events.Aggregate(it, (state, change) => state.With(change));
+            : decision.Events.Aggregate(activity, (state, change) => state.With(change));
 
     /// <summary>Several of one person each, one after the other.</summary>
     public static Activity Come(
-        this Activity it,
+        this Activity activity,
         IEnumerable<int> numbers,
         AttendanceMode mode = AttendanceMode.Physical
-    ) => numbers.Aggregate(it, (state, number) => state.Come(number, mode));
+    ) => numbers.Aggregate(activity, (state, number) => state.Come(number, mode));
 
     public static ShapeChange To(ActivityShape shape, int? physical = null, int? digital = null) =>
         new(
@@ -128,27 +128,36 @@ internal static class Example
             Ends = ends is null ? null : new(ends, null),
         };
 
-    public static Decision<ActivityEvent> Reshape(this Activity it, ShapeChange change, DateTimeOffset? now = null) =>
-        it.Reshape(Editor(Sagatun), null, change, "hash", now ?? Noon);
+    public static Decision<ActivityEvent> Reshape(
+        this Activity activity,
+        ShapeChange change,
+        DateTimeOffset? now = null
+    ) => activity.Reshape(Editor(Sagatun), null, change, "hash", now ?? Noon);
 
-    public static Activity Reshaped(this Activity it, ShapeChange change, DateTimeOffset? now = null) =>
-        it.After(it.Reshape(change, now));
+    public static Activity Reshaped(this Activity activity, ShapeChange change, DateTimeOffset? now = null) =>
+        activity.After(activity.Reshape(change, now));
 
-    public static Activity Halted(this Activity it, ActivityShape shape = ActivityShape.Postponed) =>
-        it.Reshaped(To(shape));
+    public static Activity Halted(this Activity activity, ActivityShape shape = ActivityShape.Postponed) =>
+        activity.Reshaped(To(shape));
 
-    public static Activity Held(this Activity it) => it.After(it.Hold(Editor(Sagatun), null, Ends));
+    public static Activity Held(this Activity activity) => activity.After(activity.Hold(Editor(Sagatun), null, Ends));
 
-    public static Decision<ActivityEvent> Change(this Activity it, ActivityChange change) =>
-        it.Change(Editor(Sagatun), null, change, ActivityContext.Nothing, Noon);
+    public static Decision<ActivityEvent> Change(this Activity activity, ActivityChange change) =>
+        activity.Change(Editor(Sagatun), null, change, ActivityContext.Nothing, Noon);
 
     /// <summary>What became of registrations, in the order in which it happened.</summary>
     public static IReadOnlyList<SeatChange> Seated(this Decision<ActivityEvent> decision) =>
         [.. decision.Events.OfType<SeatsChanged>().SelectMany(it => it.Changes)];
 
     /// <summary>Who waits for seats of a mode, first things first.</summary>
-    public static IEnumerable<RegistrationId> Line(this Activity it, AttendanceMode mode = AttendanceMode.Physical) =>
-        it.Seats.All.Values.Where(who => who.Waits && who.Mode == mode).OrderBy(it.Seats.PlaceOf).Select(who => who.Id);
+    public static IEnumerable<RegistrationId> Line(
+        this Activity activity,
+        AttendanceMode mode = AttendanceMode.Physical
+    ) =>
+        activity
+            .Seats.All.Values.Where(who => who.Waits && who.Mode == mode)
+            .OrderBy(activity.Seats.PlaceOf)
+            .Select(who => who.Id);
 
     public static IEnumerable<RegistrationId> Those(params int[] numbers) => numbers.Select(Id);
 

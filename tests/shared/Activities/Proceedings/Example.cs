@@ -42,12 +42,12 @@ internal static class Example
     public static Part Text(PartId id, string title, string text) => Part.Of(id, new(title, text), Noon).Part!;
 
     public static ActivityProceedings After(
-        this ActivityProceedings it,
+        this ActivityProceedings proceedings,
         Func<ActivityProceedings, Decision<ProceedingsEvent>> decide
     ) =>
-        decide(it) is { Refusal: { } refusal }
+        decide(proceedings) is { Refusal: { } refusal }
             ? throw new InvalidOperationException(refusal.Code)
-            : decide(it).Events.Aggregate(it, (state, change) => state.With(change));
+            : decide(proceedings).Events.Aggregate(proceedings, (state, change) => state.With(change));
 
     public static string Word(Decision<ProceedingsEvent> decision) =>
         decision.Refusal is { } refusal ? refusal.Code

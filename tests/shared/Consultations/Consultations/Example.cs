@@ -69,8 +69,8 @@ internal static class Example
     public static Consultation Begin(Quorum quorum, bool hides = false, bool leadFinishes = false)
     {
         NewResponse response = new(Kbt, [Varres, Bikuben], "nb", quorum, hides, []) { LeadFinishes = leadFinishes };
-        return Opened.After(it =>
-            it.Begin(
+        return Opened.After(jointResponse =>
+            jointResponse.Begin(
                 Editor(Kbt),
                 Opened,
                 response,
@@ -81,12 +81,12 @@ internal static class Example
         );
     }
 
-    public static Consultation Frozen(this Consultation it) =>
-        it.After(response => response.Freeze(Editor(it.Response.Lead), null));
+    public static Consultation Frozen(this Consultation consultation) =>
+        consultation.After(response => response.Freeze(Editor(consultation.Response.Lead), null));
 
     /// <summary>A verdict on the text as it is.</summary>
     public static CentreVerdict Says(
-        this Consultation it,
+        this Consultation consultation,
         OrganisationId centre,
         Verdict verdict = Verdict.Sign,
         params ImmutableArray<int> except
@@ -97,7 +97,7 @@ internal static class Example
             except,
             null,
             [
-                .. it.Response.Sections.Select(section => new SignedSection(
+                .. consultation.Response.Sections.Select(section => new SignedSection(
                     section.Number,
                     section.Version,
                     section.Hash
@@ -107,43 +107,61 @@ internal static class Example
         );
 
     public static Decision<ConsultationEvent> Judge(
-        this Consultation it,
+        this Consultation consultation,
         CentreVerdict verdict,
         string? text = null,
         DateTimeOffset? now = null
-    ) => it.Response.Judge(Leader(verdict.Centre), verdict, text, it.Plan, null, now ?? Noon);
+    ) => consultation.Response.Judge(Leader(verdict.Centre), verdict, text, consultation.Plan, null, now ?? Noon);
 
-    public static Consultation Signed(this Consultation it, params OrganisationId[] centres) =>
-        centres.Aggregate(it, (state, centre) => state.After(state.Judge(state.Says(centre))));
+    public static Consultation Signed(this Consultation consultation, params OrganisationId[] centres) =>
+        centres.Aggregate(consultation, (state, centre) => state.After(state.Judge(state.Says(centre))));
 
     /// <summary>What would be recorded of a file that was made of it.</summary>
-    public static Submission Made(this Consultation it) =>
+    public static Submission Made(this Consultation consultation) =>
         new(
             ResponseFormat.Docx,
             new(new string('a', 64)),
             3,
             "stored",
             Noon,
-            [.. it.Response.Centres.Select(centre => new NamedCentre(centre, centre.Value))],
+            [.. consultation.Response.Centres.Select(centre => new NamedCentre(centre, centre.Value))],
             new("regjeringen.no", null, null, null)
         );
 
-    public static Decision<ConsultationEvent> Submit(this Consultation it, DateTimeOffset? now = null) =>
-        it.Submit(Editor(it.Response.Lead), Sent, it, it.Made(), now ?? Noon);
+    public static Decision<ConsultationEvent> Submit(this Consultation consultation, DateTimeOffset? now = null) =>
+        consultation.Submit(Editor(consultation.Response.Lead), Sent, consultation, consultation.Made(), now ?? Noon);
 
-    public static Decision<ConsultationEvent> FixFile(this Consultation it, DateTimeOffset? now = null) =>
-        it.Submit(Editor(it.Response.Lead), Finished, it, it.Made(), now ?? Noon);
+    public static Decision<ConsultationEvent> FixFile(this Consultation consultation, DateTimeOffset? now = null) =>
+        consultation.Submit(
+            Editor(consultation.Response.Lead),
+            Finished,
+            consultation,
+            consultation.Made(),
+            now ?? Noon
+        );
 
-    public static Decision<ConsultationEvent> Write(this Consultation it, OrganisationId by, int number, string text) =>
-        it.Response.Write(Editor(by), it.Response.Sections[number - 1].Version, Section(number, text), null);
+    public static Decision<ConsultationEvent> Write(
+        this Consultation consultation,
+        OrganisationId by,
+        int number,
+        string text
+    ) =>
+        consultation.Response.Write(
+            Editor(by),
+            consultation.Response.Sections[number - 1].Version,
+            Section(number, text),
+            null
+        );
 
-    public static Consultation After(this Consultation it, Decision<ConsultationEvent> decision) =>
+    public static Consultation After(this Consultation consultation, Decision<ConsultationEvent> decision) =>
         decision.Refusal is { } refusal
             ? throw new InvalidOperationException(refusal.Code)
-            : decision.Events.Aggregate(it, (state, change) => state.With(change));
+            : decision.Events.Aggregate(consultation, (state, change) => state.With(change));
 
-    public static Consultation After(this Consultation it, Func<JointResponse, Decision<ConsultationEvent>> decide) =>
-        it.After(decide(it.Response));
+    public static Consultation After(
+        this Consultation consultation,
+        Func<JointResponse, Decision<ConsultationEvent>> decide
+    ) => consultation.After(decide(consultation.Response));
 
     /// <summary>What came of a decision: the refusal's code, <c>so</c> for nothing to do, or <c>yes</c>.</summary>
     public static string Word(Decision<ConsultationEvent> decision) =>

@@ -97,7 +97,7 @@ internal sealed class Receiver : IAsyncDisposable
         using MemoryStream body = new();
         await http.Request.Body.CopyToAsync(body);
         string Header(string name) => http.Request.Headers[name].ToString();
-        Delivered it = new(
+        Delivered delivered = new(
             http.Request.Path,
             Header("webhook-id"),
             Header("webhook-timestamp"),
@@ -109,16 +109,16 @@ internal sealed class Receiver : IAsyncDisposable
         {
             Endpoint = Header("webhook-endpoint"),
         };
-        it = it with { Status = await Answers(it) };
+        delivered = delivered with { Status = await Answers(delivered) };
         (http.Response.StatusCode, http.Response.Headers.RetryAfter, http.Response.Headers.Location) = (
-            it.Status,
+            delivered.Status,
             RetryAfter,
             Location
         );
-        Tried.Enqueue(it);
-        if (it.Status is >= 200 and < 300)
+        Tried.Enqueue(delivered);
+        if (delivered.Status is >= 200 and < 300)
         {
-            Told.Enqueue(it);
+            Told.Enqueue(delivered);
         }
     }
 }

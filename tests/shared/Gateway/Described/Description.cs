@@ -56,7 +56,7 @@ internal sealed class Description
     public IEnumerable<string> Errors(JsonElement value, JsonElement of) => schema.Errors(value, of);
 
     /// <summary>What a reference within it refers to.</summary>
-    public JsonElement Resolve(JsonElement it) => schema.Resolve(it);
+    public JsonElement Resolve(JsonElement json) => schema.Resolve(json);
 
     /// <summary>True for a file, which has no members.</summary>
     public bool IsFile(JsonElement media) =>

@@ -20,12 +20,12 @@ internal sealed class Schema(JsonElement document)
         schema.EnumerateObject().SelectMany(rule => Errors(value, schema, rule, path));
 
     /// <summary>What a reference within the document refers to.</summary>
-    public JsonElement Resolve(JsonElement it) =>
-        it.TryGetProperty("$ref", out var reference)
+    public JsonElement Resolve(JsonElement json) =>
+        json.TryGetProperty("$ref", out var reference)
             ? references.GetOrAdd(reference.GetString()!, path =>
                 path[2..].Split('/').Aggregate(document, (at, part) => at.GetProperty(part))
             )
-            : it;
+            : json;
 
     private IEnumerable<string> Errors(JsonElement value, JsonElement schema, JsonProperty rule, string path) =>
         rule.Name switch

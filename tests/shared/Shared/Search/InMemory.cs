@@ -26,14 +26,14 @@ internal static class InMemory
     public static bool Has(string[] words, Clause clause) =>
         clause switch
         {
-            Clause.Term it => words.Contains(it.Text),
-            Clause.Beginning it => words.Any(word => word.StartsWith(it.Text, StringComparison.Ordinal)),
-            Clause.Phrase it => Enumerable
+            Clause.Term term => words.Contains(term.Text),
+            Clause.Beginning beginning => words.Any(word => word.StartsWith(beginning.Text, StringComparison.Ordinal)),
+            Clause.Phrase phrase => Enumerable
                 .Range(0, words.Length)
-                .Any(at => words.Skip(at).Take(it.Terms.Length).SequenceEqual(it.Terms)),
-            Clause.All it => it.Of.All(one => Has(words, one)),
-            Clause.Any it => it.Of.Any(one => Has(words, one)),
-            Clause.Except it => Has(words, it.What) && !Has(words, it.Without),
+                .Any(at => words.Skip(at).Take(phrase.Terms.Length).SequenceEqual(phrase.Terms)),
+            Clause.All all => all.Of.All(one => Has(words, one)),
+            Clause.Any any => any.Of.Any(one => Has(words, one)),
+            Clause.Except except => Has(words, except.What) && !Has(words, except.Without),
             _ => throw new ArgumentOutOfRangeException(nameof(clause)),
         };
 }

@@ -111,9 +111,11 @@ internal sealed class Database(Bug bug = Bug.None)
     private bool Fits(string stream, FeedEvent change) =>
         change switch
         {
-            EntryJoined it => Row(stream, it.Update.Value) is not { } row || (row.Gone && row.Source < it.Source),
-            EntryChanged it => Row(stream, it.Update.Value) is { Gone: false } row && row.Source < it.Source,
-            EntryLeft it => Row(stream, it.Update.Value) is { Gone: false } row && row.Source < it.Source,
+            EntryJoined joined => Row(stream, joined.Update.Value) is not { } row
+                || (row.Gone && row.Source < joined.Source),
+            EntryChanged changed => Row(stream, changed.Update.Value) is { Gone: false } row
+                && row.Source < changed.Source,
+            EntryLeft left => Row(stream, left.Update.Value) is { Gone: false } row && row.Source < left.Source,
             _ => throw new InvalidOperationException($"no row for {change.GetType().Name}"),
         };
 
@@ -127,14 +129,14 @@ internal sealed class Database(Bug bug = Bug.None)
         }
 
         var written = ImmutableArray.CreateBuilder<RecordedEvent>();
-        foreach (var it in request.Events)
+        foreach (var change in request.Events)
         {
             written.Add(
                 new(
                     ++_position,
                     stream.Count + 1,
-                    it.Type,
-                    it.Payload,
+                    change.Type,
+                    change.Payload,
                     request.By.Person?.Value,
                     request.By.Organisation?.Value,
                     "editor",
@@ -161,59 +163,62 @@ internal sealed class Database(Bug bug = Bug.None)
         }
 
         Committed?.Invoke(request, written.ToImmutable());
-        foreach (var it in request.Shared)
+        foreach (var change in request.Shared)
         {
-            WriteShared(request, it);
+            WriteShared(request, change);
         }
 
         return position;
     }
 
     /// <summary>After the last event of its stream, whoever wrote that.</summary>
-    private void WriteShared(AppendRequest request, SharedEvent it)
+    private void WriteShared(AppendRequest request, SharedEvent change)
     {
-        if (!_streams.TryGetValue(it.Stream, out var stream))
+        if (!_streams.TryGetValue(change.Stream, out var stream))
         {
-            _streams[it.Stream] = stream = [];
+            _streams[change.Stream] = stream = [];
         }
 
         var version = bug == Bug.FeedVersionsInMemory ? request.Expected : stream.Count + 1;
         RecordedEvent recorded = new(
             ++_position,
             version,
-            it.Type,
-            it.Payload,
-            it.By.Person?.Value,
-            it.By.Organisation?.Value,
+            change.Type,
+            change.Payload,
+            change.By.Person?.Value,
+            change.By.Organisation?.Value,
             "operator",
             request.At
         );
         stream.Add(new(recorded, request.Command?.Id));
-        WriteRow(it.Stream, EventJson<FeedEvent>.Read(it.Type, it.Payload), version, request.At);
-        Committed?.Invoke(request with { Stream = it.Stream, Command = null, Shared = [] }, [recorded]);
+        WriteRow(change.Stream, EventJson<FeedEvent>.Read(change.Type, change.Payload), version, request.At);
+        Committed?.Invoke(request with { Stream = change.Stream, Command = null, Shared = [] }, [recorded]);
     }
 
     private void WriteRow(string stream, FeedEvent change, long version, DateTimeOffset at)
     {
         var (update, row) = change switch
         {
-            EntryJoined it => (it.Update.Value, new FeedRow(version, version, it.Revision, it.Source, false, at)),
-            EntryChanged it => (
-                it.Update.Value,
-                Row(stream, it.Update.Value)! with
+            EntryJoined joined => (
+                joined.Update.Value,
+                new FeedRow(version, version, joined.Revision, joined.Source, false, at)
+            ),
+            EntryChanged changed => (
+                changed.Update.Value,
+                Row(stream, changed.Update.Value)! with
                 {
                     Seq = version,
-                    Revision = it.Revision,
-                    Source = it.Source,
+                    Revision = changed.Revision,
+                    Source = changed.Source,
                     At = at,
                 }
             ),
-            EntryLeft it => (
-                it.Update.Value,
-                Row(stream, it.Update.Value)! with
+            EntryLeft left => (
+                left.Update.Value,
+                Row(stream, left.Update.Value)! with
                 {
                     Seq = version,
-                    Source = it.Source,
+                    Source = left.Source,
                     Gone = true,
                     At = at,
                 }

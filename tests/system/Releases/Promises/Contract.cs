@@ -82,10 +82,12 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
             .ToLookup(it => it.GetProperty("in").GetString()!);
         return all.SelectMany(group =>
                 group.Select(
-                    (it, i) =>
+                    (json, i) =>
                         KeyValuePair.Create(
-                            group.Key == "path" ? $"path {i + 1}" : $"{group.Key} {it.GetProperty("name").GetString()}",
-                            it
+                            group.Key == "path"
+                                ? $"path {i + 1}"
+                                : $"{group.Key} {json.GetProperty("name").GetString()}",
+                            json
                         )
                 )
             )
@@ -261,10 +263,10 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
     private static string NameOf(JsonElement schema) =>
         schema.TryGetProperty("$ref", out var reference) ? reference.GetString()! : "";
 
-    private static JsonElement Resolved(JsonElement it, JsonElement document) =>
-        it.TryGetProperty("$ref", out var reference)
+    private static JsonElement Resolved(JsonElement json, JsonElement document) =>
+        json.TryGetProperty("$ref", out var reference)
             ? reference.GetString()![2..].Split('/').Aggregate(document, (at, part) => at.GetProperty(part))
-            : it;
+            : json;
 
     [GeneratedRegex(@"\{[^}]*\}")]
     private static partial Regex Names();
@@ -290,9 +292,9 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
 
         public static Shape Of(JsonElement schema, JsonElement document)
         {
-            var it = Resolved(schema, document);
+            var json = Resolved(schema, document);
             if (
-                it.TryGetProperty("oneOf", out var one)
+                json.TryGetProperty("oneOf", out var one)
                 && one.EnumerateArray().Where(part => !IsNull(part)).ToArray() is [var only]
             )
             {
@@ -301,10 +303,10 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
             }
 
             return new(
-                TypesOf(it),
-                Text(it, "format"),
-                Text(it, "pattern"),
-                it.TryGetProperty("enum", out var words)
+                TypesOf(json),
+                Text(json, "format"),
+                Text(json, "pattern"),
+                json.TryGetProperty("enum", out var words)
                     ?
                     [
                         .. words
@@ -313,16 +315,16 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
                             .Select(word => word.ToString()),
                     ]
                     : null,
-                it.TryGetProperty("required", out var required)
+                json.TryGetProperty("required", out var required)
                     ? required.EnumerateArray().Select(name => name.GetString()!).ToHashSet()
                     : [],
-                Members(it, "properties"),
-                it.TryGetProperty("items", out var items) ? items : null,
-                it.TryGetProperty("additionalProperties", out var more) && more.ValueKind == JsonValueKind.False
+                Members(json, "properties"),
+                json.TryGetProperty("items", out var items) ? items : null,
+                json.TryGetProperty("additionalProperties", out var more) && more.ValueKind == JsonValueKind.False
             )
             {
-                Greatest = Numbers(it, most),
-                Least = Numbers(it, fewest),
+                Greatest = Numbers(json, most),
+                Least = Numbers(json, fewest),
             };
         }
 

@@ -12,7 +12,7 @@ public class AMillionCommands
     {
         Random random = new(Trials.Seed + capacity);
         var rules = SeatRules.Usual with { MostPasses = 3, LargestParty = 4 };
-        var it = OpenWith(new(new(capacity, []), null, null), ActivityFormat.Physical, rules);
+        var activity = OpenWith(new(new(capacity, []), null, null), ActivityFormat.Physical, rules);
         Dictionary<RegistrationId, (int Party, RegistrationState State)> book = [];
         List<RegistrationId> active = [];
         var (now, number, held, commands) = (Noon, 0, 0, Trials.Size(10_000, 75_000, 500_000));
@@ -23,10 +23,10 @@ public class AMillionCommands
             var id = active.Count == 0 ? default : active[random.Next(active.Count)];
             var decision = (random.Next(active.Count > capacity * 2 ? 4 : 6), active.Count) switch
             {
-                (0 or 1, > 0) => it.Cancel(id, true, now),
-                (2, > 0) => it.AcceptOffer(id, now),
-                (3, _) => it.Due(now),
-                _ => it.Register(
+                (0 or 1, > 0) => activity.Cancel(id, true, now),
+                (2, > 0) => activity.AcceptOffer(id, now),
+                (3, _) => activity.Due(now),
+                _ => activity.Register(
                     Person(++number),
                     Id(number),
                     Come(AttendanceMode.Physical, random.Next(5) == 0 ? random.Next(1, 5) : 1),
@@ -36,7 +36,7 @@ public class AMillionCommands
             };
             foreach (var change in decision.Events)
             {
-                it = it.With(change);
+                activity = activity.With(change);
                 Book(change);
             }
 
@@ -44,9 +44,9 @@ public class AMillionCommands
             if (i % 1000 == 0)
             {
                 Assert.Equal(held, book.Values.Where(one => Holds(one.State)).Sum(one => one.Party));
-                var pool = it.Seats.Physical!;
+                var pool = activity.Seats.Physical!;
                 Assert.Equal(held, pool.Taken + pool.Offered);
-                var first = it.Seats.All.Values.FirstOrDefault(one => one.Waits);
+                var first = activity.Seats.All.Values.FirstOrDefault(one => one.Waits);
                 Assert.True(
                     first is null || first.Party > capacity - held,
                     $"seed {Trials.Seed}, command {i}: {first?.Party} wait and {capacity - held} seats are free"

@@ -120,7 +120,7 @@ public class AttendingByDay
         );
     }
 
-    private static DateOnly[] DaysOf(Activity it) => [.. it.DaysOf(it.Of(1))];
+    private static DateOnly[] DaysOf(Activity activity) => [.. activity.DaysOf(activity.Of(1))];
 
     private static Activity Open(NewActivity activity) =>
         Propose(activity)

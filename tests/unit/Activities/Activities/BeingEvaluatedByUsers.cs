@@ -102,7 +102,8 @@ public class BeingEvaluatedByUsers
         Assert.False(come.StandingOf(Person(1, Bikuben), [Id(1)], Starts).SeesAll);
     }
 
-    private static Activity With(ActivityProfile profile, Activity it) => it.After(it.Change(To(profile)));
+    private static Activity With(ActivityProfile profile, Activity activity) =>
+        activity.After(activity.Change(To(profile)));
 
     private static ActivityChange To(ActivityProfile profile) => new(profile, null, null, null, null, null);
 }

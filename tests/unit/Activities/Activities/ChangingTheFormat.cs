@@ -38,8 +38,8 @@ public class ChangingTheFormat
         var digital = physical.Reshape(To(ActivityShape.Digital));
         Assert.Equal(
             Those(1, 2, 3, 4, 5)
-                .Select(it => new SeatChange(
-                    it,
+                .Select(id => new SeatChange(
+                    id,
                     RegistrationState.Registered,
                     AttendanceMode.Digital,
                     SeatCause.Reshaped,
@@ -114,8 +114,8 @@ public class ChangingTheFormat
     [Fact]
     public void gives_what_a_large_party_left_to_those_who_fit()
     {
-        var it = OpenWith(new(new(5, []), null, null)).Come(1, party: 2).Come(2, party: 3).Come(3);
-        var smaller = it.Reshaped(To(ActivityShape.Physical, 4));
+        var activity = OpenWith(new(new(5, []), null, null)).Come(1, party: 2).Come(2, party: 3).Come(3);
+        var smaller = activity.Reshaped(To(ActivityShape.Physical, 4));
         Assert.Equal(
             (RegistrationState.Waitlisted, RegistrationState.Offered),
             (smaller.Of(2).State, smaller.Of(3).State)
@@ -172,10 +172,10 @@ public class ChangingTheFormat
     [Fact]
     public void comes_back_as_far_as_it_had_come()
     {
-        Assert.All([Proposed, Confirmed, Opened], it =>
+        Assert.All([Proposed, Confirmed, Opened], activity =>
             Assert.Equal(
-                it.State,
-                it.Halted().Halted(ActivityShape.Cancelled).Reshaped(To(ActivityShape.Physical)).State
+                activity.State,
+                activity.Halted().Halted(ActivityShape.Cancelled).Reshaped(To(ActivityShape.Physical)).State
             )
         );
         Assert.Equal(
@@ -220,9 +220,9 @@ public class ChangingTheFormat
             _ => halted,
         };
 
-    private static string? Wrong(Activity it) =>
+    private static string? Wrong(Activity activity) =>
         new[] { AttendanceMode.Physical, AttendanceMode.Digital }
-            .Where(mode => it.Seats.Of(mode) is { } pool && pool.Taken + pool.Offered > pool.Plan.Capacity)
+            .Where(mode => activity.Seats.Of(mode) is { } pool && pool.Taken + pool.Offered > pool.Plan.Capacity)
             .Select(mode => $"too many are {mode}")
             .FirstOrDefault();
 }

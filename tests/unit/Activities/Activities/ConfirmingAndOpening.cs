@@ -18,9 +18,9 @@ public class ConfirmingAndOpening
     [InlineData("reported", "activity.not_proposed", "activity.is_over")]
     public void has_its_time(string state, string confirmed, string opened)
     {
-        var it = At(state);
-        Assert.Equal(confirmed, Word(it.Confirm(Editor(Sagatun), null, Noon)));
-        Assert.Equal(opened, Word(it.Open(Editor(Sagatun), null, Noon)));
+        var activity = At(state);
+        Assert.Equal(confirmed, Word(activity.Confirm(Editor(Sagatun), null, Noon)));
+        Assert.Equal(opened, Word(activity.Open(Editor(Sagatun), null, Noon)));
     }
 
     [Fact]

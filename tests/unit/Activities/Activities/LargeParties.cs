@@ -17,14 +17,14 @@ public class LargeParties
     [Theory, InlineData(0), InlineData(1), InlineData(2)]
     public void are_passed_so_many_times_at_most_and_then_what_is_free_is_kept_for_them(int most)
     {
-        var it = Begin(most);
+        var activity = Begin(most);
         foreach (var leaves in Enumerable.Range(1, most))
         {
-            it = it.After(now => now.Cancel(Id(leaves), true, Noon));
+            activity = activity.After(now => now.Cancel(Id(leaves), true, Noon));
         }
 
-        Assert.Equal(most, it.Seats.All.Values.Count(who => who.Order > 5 && who.HoldsSeats));
-        var kept = it.After(now => now.Cancel(Id(most + 1), true, Noon));
+        Assert.Equal(most, activity.Seats.All.Values.Count(who => who.Order > 5 && who.HoldsSeats));
+        var kept = activity.After(now => now.Cancel(Id(most + 1), true, Noon));
         Assert.Equal(most, kept.Seats.All.Values.Count(who => who.Order > 5 && who.HoldsSeats));
         Assert.Equal(1, kept.Seats.Physical!.FreeFor(kept.Of(5)));
     }
@@ -70,14 +70,14 @@ public class LargeParties
     [Fact]
     public void count_their_passes_anew_for_the_next_in_front()
     {
-        var it = Begin(1)
+        var activity = Begin(1)
             .Come(20, party: 3)
             .Come([21, 22])
             .After(now => now.Cancel(Id(1), true, Noon))
             .After(now => now.Cancel(Id(5), true, Noon));
-        Assert.Equal(RegistrationState.Waitlisted, it.Of(20).State);
-        it = it.After(now => now.Cancel(Id(2), true, Noon));
-        Assert.Equal(RegistrationState.Registered, it.Of(7).State);
+        Assert.Equal(RegistrationState.Waitlisted, activity.Of(20).State);
+        activity = activity.After(now => now.Cancel(Id(2), true, Noon));
+        Assert.Equal(RegistrationState.Registered, activity.Of(7).State);
     }
 
     /// <summary>What was kept for them is free for others the moment that they may be passed again.</summary>

@@ -146,10 +146,10 @@ public class OffersRunningOut
     [Fact]
     public void run_out_together_in_the_order_in_which_they_were_made()
     {
-        var it = OpenWith(new(new(2, []), null, null))
+        var activity = OpenWith(new(new(2, []), null, null))
             .Come([1, 2, 3, 4, 5, 6])
             .After(it => it.Cancel(Id(2), true, Noon))
             .After(it => it.Cancel(Id(1), true, Noon.AddHours(1)));
-        Assert.Equal(Those(3, 4, 5, 6), it.Due(end.AddHours(1)).Seated().Select(change => change.Registration));
+        Assert.Equal(Those(3, 4, 5, 6), activity.Due(end.AddHours(1)).Seated().Select(change => change.Registration));
     }
 }

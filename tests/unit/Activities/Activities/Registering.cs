@@ -72,7 +72,7 @@ public class Registering
     [InlineData("held", "registration.not_open")]
     public void is_taken_while_it_is_open(string state, string outcome)
     {
-        var it = state switch
+        var activity = state switch
         {
             "proposed" => Proposed,
             "confirmed" => Confirmed,
@@ -81,7 +81,7 @@ public class Registering
             "postponed" => Opened.Halted(),
             _ => Opened.Halted(ActivityShape.Cancelled),
         };
-        Assert.Equal(outcome, Word(it.Register(Person(1, Kbt), Id(1), Come(), [], Noon)));
+        Assert.Equal(outcome, Word(activity.Register(Person(1, Kbt), Id(1), Come(), [], Noon)));
     }
 
     [Fact]
@@ -105,8 +105,14 @@ public class Registering
     [InlineData(20, 10, 11, "registration.party_too_large")]
     public void takes_no_party_that_could_never_sit(int seats, int largest, int party, string outcome)
     {
-        var it = OpenWith(new(new(seats, []), null, null), rules: SeatRules.Usual with { LargestParty = largest });
-        Assert.Equal(outcome, Word(it.Register(Person(1), Id(1), Come(party: party), [], Noon)));
+        var activity = OpenWith(
+            new(new(seats, []), null, null),
+            rules: SeatRules.Usual with
+            {
+                LargestParty = largest,
+            }
+        );
+        Assert.Equal(outcome, Word(activity.Register(Person(1), Id(1), Come(party: party), [], Noon)));
     }
 
     [Fact]

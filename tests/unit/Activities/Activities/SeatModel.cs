@@ -280,5 +280,6 @@ internal sealed class Guest(RegistrationId id, long order, AttendanceMode mode, 
 
     public bool IsActive => State != RegistrationState.Cancelled;
 
-    public bool Is(Registration it) => (it.State, it.Mode, it.Party) == (State, Mode, Party);
+    public bool Is(Registration registration) =>
+        (registration.State, registration.Mode, registration.Party) == (State, Mode, Party);
 }

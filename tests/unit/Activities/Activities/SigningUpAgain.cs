@@ -98,8 +98,8 @@ internal static class Repeating
         it.After(activity => activity.Register(Person(number), Id(number), Come(), [], Noon, new(Id(1), isKnown)));
 
     /// <summary>The same as releases before 0.6.0 recorded it.</summary>
-    public static Activity Concealed(this Activity it, int number, int party = 1) =>
-        it.With(
+    public static Activity Concealed(this Activity activity, int number, int party = 1) =>
+        activity.With(
             new Registered(Id(number), AttendanceMode.Physical, party, ShareOf: null, Waits: false, Id(1))
             {
                 IsConcealed = true,

@@ -18,26 +18,26 @@ public class SnapshotsOfSeats
         for (var seed = Trials.Seed; seed < Trials.Seed + Trials.Size(20, 300, 2_000); seed++)
         {
             Random random = new(seed);
-            var (it, now) = (Begin(random), Noon);
-            var copy = it;
+            var (activity, now) = (Begin(random), Noon);
+            var copy = activity;
             for (var step = 0; step < Steps; step++)
             {
                 now += TimeSpan.FromHours(random.Next(12) == 0 ? 60 : random.Next(6));
-                var (what, command) = Command(random, it, step, now);
-                var (events, same) = (command(it), command(copy));
+                var (what, command) = Command(random, activity, step, now);
+                var (events, same) = (command(activity), command(copy));
                 Assert.True(
                     Text(events) == Text(same),
                     $"seed {seed}, step {step}, {what}: {Text(events)} and {Text(same)}"
                 );
                 done[what] = done.GetValueOrDefault(what) + events.Events.Length;
-                it = events.Events.Aggregate(it, (state, change) => state.With(change));
+                activity = events.Events.Aggregate(activity, (state, change) => state.With(change));
                 copy =
                     random.Next(4) == 0
-                        ? Again(it)
+                        ? Again(activity)
                         : same.Events.Aggregate(copy, (state, change) => state.With(change));
                 Assert.True(
-                    (it.NextDue, it.State) == (copy.NextDue, copy.State),
-                    $"seed {seed}, step {step}, {what}: {it.NextDue} {it.State} and {copy.NextDue} {copy.State}"
+                    (activity.NextDue, activity.State) == (copy.NextDue, copy.State),
+                    $"seed {seed}, step {step}, {what}: {activity.NextDue} {activity.State} and {copy.NextDue} {copy.State}"
                 );
             }
         }
@@ -50,7 +50,7 @@ public class SnapshotsOfSeats
     [Fact]
     public void are_the_same_when_they_are_written_again()
     {
-        var it = OpenWith(
+        var activity = OpenWith(
                 new(new(4, [new(Kbt, 1)]), new(2, []), ReleaseOfShares),
                 ActivityFormat.Hybrid,
                 SeatRules.Usual with
@@ -63,15 +63,15 @@ public class SnapshotsOfSeats
             .Come([3, 4, 5])
             .Come([11, 12, 13], AttendanceMode.Digital)
             .After(now => now.Cancel(Id(1), true, Noon));
-        Assert.Equal(JournalJson.Write(it), JournalJson.Write(Again(it)));
-        Assert.NotEmpty(it.Seats.Physical!.AllPasses);
+        Assert.Equal(JournalJson.Write(activity), JournalJson.Write(Again(activity)));
+        Assert.NotEmpty(activity.Seats.Physical!.AllPasses);
         Assert.Equal(
-            JournalJson.Write(it.Seats.Physical.AllPasses),
-            JournalJson.Write(Again(it).Seats.Physical!.AllPasses)
+            JournalJson.Write(activity.Seats.Physical.AllPasses),
+            JournalJson.Write(Again(activity).Seats.Physical!.AllPasses)
         );
     }
 
-    private static Activity Again(Activity it) => JournalJson.Read<Activity>(JournalJson.Write(it));
+    private static Activity Again(Activity activity) => JournalJson.Read<Activity>(JournalJson.Write(activity));
 
     private static string Text(Decision<ActivityEvent> decision) =>
         decision.Refusal is { } refusal
@@ -131,16 +131,16 @@ public class SnapshotsOfSeats
         };
     }
 
-    private static ActivityChange More(Activity it) =>
+    private static ActivityChange More(Activity activity) =>
         new(
             null,
             null,
             null,
             null,
             new(
-                Larger(it.Seats.Physical?.Plan),
-                Larger(it.Seats.Digital?.Plan),
-                it.SharesUntil is { } until ? new(until, null) : null
+                Larger(activity.Seats.Physical?.Plan),
+                Larger(activity.Seats.Digital?.Plan),
+                activity.SharesUntil is { } until ? new(until, null) : null
             ),
             null
         );

@@ -120,12 +120,14 @@ public class TellingOfAnActivity
         Assert.True(!told || before.IsPublic);
     }
 
-    private static string Seen(Activity it) =>
-        !it.IsPublic
+    private static string Seen(Activity activity) =>
+        !activity.IsPublic
             ? Nothing
             : Mirror.Told(
                 JsonSerializer.SerializeToElement(
-                    ActivityResponse.From(ActivityViews.Of(new("act-aaaaaaaaaaaa"), it, it.ReasonHash, Caller.Public)),
+                    ActivityResponse.From(
+                        ActivityViews.Of(new("act-aaaaaaaaaaaa"), activity, activity.ReasonHash, Caller.Public)
+                    ),
                     Json.Options
                 )
             );

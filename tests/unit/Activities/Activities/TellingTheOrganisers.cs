@@ -105,15 +105,15 @@ public partial class TellingTheOrganisers
     {
         Assert.Null(decision.Refusal?.Code);
         Assert.NotEmpty(decision.Events);
-        var (it, told, version) = (before, new List<(string Type, string Centre)>(), 1);
+        var (activity, told, version) = (before, new List<(string Type, string Centre)>(), 1);
         foreach (var change in decision.Events)
         {
-            var after = it.With(change);
+            var after = activity.With(change);
             var inserted = new ActivityDefinition()
-                .Rows(new("act-aaaaaaaa", change, it, after, version++, Noon))
+                .Rows(new("act-aaaaaaaa", change, activity, after, version++, Noon))
                 .Where(row => row.Sql.Contains("INTO activity_notice ", StringComparison.Ordinal));
             told.AddRange(inserted.Select(row => ((string)row.Values[2]!, (string)row.Values[0]!)));
-            it = after;
+            activity = after;
         }
 
         return string.Join(

@@ -72,10 +72,10 @@ public class TheConferenceOf2023
             (held.Format, held.State, held.Seats.Digital!.Taken)
         );
         Assert.Empty(held.Line(AttendanceMode.Digital));
-        Assert.All(held.Seats.All.Values, it =>
+        Assert.All(held.Seats.All.Values, registration =>
             Assert.Equal(
                 (RegistrationState.Registered, AttendanceMode.Digital, noon.AddDays(7)),
-                (it.State, it.Mode, it.ChooseUntil)
+                (registration.State, registration.Mode, registration.ChooseUntil)
             )
         );
     }
@@ -140,8 +140,8 @@ public class TheConferenceOf2023
         Assert.Equal(waited.Line(), back.Line());
     }
 
-    private static Decision<ActivityEvent> Become(Activity it) =>
-        it.Reshape(Editor(centres[0]), null, overTheNet, "hash", noon);
+    private static Decision<ActivityEvent> Become(Activity activity) =>
+        activity.Reshape(Editor(centres[0]), null, overTheNet, "hash", noon);
 
     private static ActivityFormat Planned() =>
         Enum.Parse<ActivityFormat>(real.GetProperty("plannedFormat").GetString()!, ignoreCase: true);

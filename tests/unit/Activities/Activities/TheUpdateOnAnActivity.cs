@@ -193,13 +193,14 @@ public class TheUpdateOnAnActivity
             .After(it => it.Accept(Editor(Kbt), Kbt))
             .After(it => it.Confirm(Editor(Sagatun), null, Noon));
 
-    private static Activity In(string language, Activity it) =>
-        it with
+    private static Activity In(string language, Activity activity) =>
+        activity with
         {
-            Facts = it.Facts! with { Profile = it.Facts.Profile with { Language = language } },
+            Facts = activity.Facts! with { Profile = activity.Facts.Profile with { Language = language } },
         };
 
-    private static UpdateText Of(Activity it, string? reason = null) => ActivityAnnouncement.Of(it, names, reason);
+    private static UpdateText Of(Activity activity, string? reason = null) =>
+        ActivityAnnouncement.Of(activity, names, reason);
 
     private static void Is(string language, string title, string body, UpdateText text) =>
         Assert.Equal(new UpdateText(language, title, body), text);

@@ -23,10 +23,10 @@ public class WithdrawingAndPromoting
     [Fact]
     public void gives_it_at_once_where_nothing_is_offered()
     {
-        var it = OpenWith(new(new(1, []), null, null), rules: atOnce).Come([1, 2]);
+        var activity = OpenWith(new(new(1, []), null, null), rules: atOnce).Come([1, 2]);
         Assert.Equal(
             [RegistrationState.Cancelled, RegistrationState.Registered],
-            it.Cancel(Id(1), true, Noon).Seated().Select(change => change.State)
+            activity.Cancel(Id(1), true, Noon).Seated().Select(change => change.State)
         );
     }
 
@@ -73,10 +73,10 @@ public class WithdrawingAndPromoting
     [Fact]
     public void seats_as_many_as_there_are_seats_for()
     {
-        var it = OpenWith(new(new(4, []), null, null)).Come(1, party: 4).Come([2, 3, 4, 5, 6]);
+        var activity = OpenWith(new(new(4, []), null, null)).Come(1, party: 4).Come([2, 3, 4, 5, 6]);
         Assert.Equal(
             Those(2, 3, 4, 5),
-            it.Cancel(Id(1), true, Noon).Seated().Skip(1).Select(change => change.Registration)
+            activity.Cancel(Id(1), true, Noon).Seated().Skip(1).Select(change => change.Registration)
         );
     }
 

@@ -11,8 +11,8 @@ public class ListingWhatIsOn
     [Fact]
     public void leaves_out_holidays_and_doubts_eves()
     {
-        var daily = Cafe.With(it =>
-            it with
+        var daily = Cafe.With(times =>
+            times with
             {
                 Times = [new([.. Enum.GetValues<DayOfWeek>()], new(11, 0), new(13, 0))],
             }
@@ -144,8 +144,8 @@ public class ListingWhatIsOn
     [Fact]
     public void gives_a_calendar_an_extra_date_after_the_last_one()
     {
-        var extra = Cafe.With(it =>
-            (it with { From = Monday, Until = Monday.AddDays(13) }).With(
+        var extra = Cafe.With(times =>
+            (times with { From = Monday, Until = Monday.AddDays(13) }).With(
                 new(new(2027, 2, 1), null, [new(new(18, 0), new(20, 0))])
             )
         );

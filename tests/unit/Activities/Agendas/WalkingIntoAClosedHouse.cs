@@ -14,8 +14,8 @@ public class WalkingIntoAClosedHouse
     private static readonly House house = Centre with { Hours = Centre.Hours! with { Checked = Monday } };
     private static readonly House other = house with { Id = new("annet") };
 
-    private static readonly OfferingView cafe = Cafe.With(it =>
-        it with
+    private static readonly OfferingView cafe = Cafe.With(times =>
+        times with
         {
             Times = [new([DayOfWeek.Tuesday], new(20, 0), new(1, 0))],
         }

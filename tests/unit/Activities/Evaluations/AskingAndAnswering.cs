@@ -179,8 +179,8 @@ public class AskingAndAnswering
         for (var seed = 0; seed < 500; seed++)
         {
             Random random = new(seed);
-            var (k, it) = (random.Next(3, 9), Evaluation.None);
-            it = it.After(state => state.Plan(Organiser, 0, plan with { HiddenBelow = k }, "nb", now));
+            var (k, evaluation) = (random.Next(3, 9), Evaluation.None);
+            evaluation = evaluation.After(state => state.Plan(Organiser, 0, plan with { HiddenBelow = k }, "nb", now));
             List<ImmutableArray<GivenAnswer>> given = [];
             for (var left = random.Next(3 * k); left > 0; left--)
             {
@@ -191,15 +191,15 @@ public class AskingAndAnswering
                     new("room", null, $"hash{random.Next(3)}"),
                 ];
                 given.Add(answers);
-                it = it.After(state => state.Answer(Participant, null, answers, now));
-                Assert.All(it.Questions, question => Assert.Null(it.Shown(question.Key)));
+                evaluation = evaluation.After(state => state.Answer(Participant, null, answers, now));
+                Assert.All(evaluation.Questions, question => Assert.Null(evaluation.Shown(question.Key)));
             }
 
-            it = JournalJson.Read<Evaluation>(JournalJson.Write(Closed(it)));
-            foreach (var question in it.Questions)
+            evaluation = JournalJson.Read<Evaluation>(JournalJson.Write(Closed(evaluation)));
+            foreach (var question in evaluation.Questions)
             {
                 GivenAnswer[] said = [.. given.SelectMany(all => all).Where(one => one.Key == question.Key)];
-                var shown = it.Shown(question.Key);
+                var shown = evaluation.Shown(question.Key);
                 Assert.Equal(said.Length >= k, shown is not null);
                 Assert.Equal(shown is null ? 0 : said.Length, shown?.Answered ?? 0);
                 Assert.Equal(
@@ -273,19 +273,21 @@ public class AskingAndAnswering
 
     [Fact]
     public void has_a_bank_of_questions_that_are_each_one_line_in_each_language() =>
-        Assert.All(CommonQuestions.All, it =>
+        Assert.All(CommonQuestions.All, question =>
         {
-            Assert.Same(it, CommonQuestions.Find(it.Key));
-            Assert.All([it.Nb, it.Nn, it.En], text => Assert.EndsWith("?", text, StringComparison.Ordinal));
-            Assert.NotEqual(it.Nb, it.En);
+            Assert.Same(question, CommonQuestions.Find(question.Key));
+            Assert.All([question.Nb, question.Nn, question.En], text =>
+                Assert.EndsWith("?", text, StringComparison.Ordinal)
+            );
+            Assert.NotEqual(question.Nb, question.En);
         });
 
     private static PlannedQuestion Common(string key) => new(key, null, null, []);
 
-    private static Evaluation Planned(EvaluationPlan it) =>
-        Evaluation.None.After(state => state.Plan(Organiser, 0, it, "nb", now));
+    private static Evaluation Planned(EvaluationPlan evaluationPlan) =>
+        Evaluation.None.After(state => state.Plan(Organiser, 0, evaluationPlan, "nb", now));
 
-    private static Evaluation Closed(Evaluation it) => it.After(state => state.Close(Organiser));
+    private static Evaluation Closed(Evaluation evaluation) => evaluation.After(state => state.Close(Organiser));
 
     private static string Word(Decision<EvaluationEvent> decision) =>
         decision.Refusal is { } refusal ? refusal.Code
@@ -295,8 +297,8 @@ public class AskingAndAnswering
 
 internal static class EvaluationSteps
 {
-    public static Evaluation After(this Evaluation it, Func<Evaluation, Decision<EvaluationEvent>> decide) =>
-        decide(it) is { Refusal: { } refusal }
+    public static Evaluation After(this Evaluation evaluation, Func<Evaluation, Decision<EvaluationEvent>> decide) =>
+        decide(evaluation) is { Refusal: { } refusal }
             ? throw new InvalidOperationException(refusal.Code)
-            : decide(it).Events.Aggregate(it, (state, change) => state.With(change));
+            : decide(evaluation).Events.Aggregate(evaluation, (state, change) => state.With(change));
 }

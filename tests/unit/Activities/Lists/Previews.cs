@@ -50,10 +50,10 @@ internal static class Previews
                         row.Question?.Kind.ToString()
                         ?? string.Join(
                             ", ",
-                            row.Facts!.Times.Times.Select(it =>
+                            row.Facts!.Times.Times.Select(time =>
                                 string.Create(
                                     CultureInfo.InvariantCulture,
-                                    $"{string.Concat(it.Days.Select(day => (int)day))} {it.Starts:HH:mm}-{it.Ends:HH:mm}"
+                                    $"{string.Concat(time.Days.Select(day => (int)day))} {time.Starts:HH:mm}-{time.Ends:HH:mm}"
                                 )
                             )
                         )

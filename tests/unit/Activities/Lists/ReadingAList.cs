@@ -120,11 +120,11 @@ public class ReadingAList
         Assert.Equal(error, ListFiles.Read(Convert.FromHexString(bytes)).Error?.ToString());
 
     private static IEnumerable<string> Rows(ListedTable? table) =>
-        table!.Rows.Select(it =>
+        table!.Rows.Select(row =>
             string.Join(
                 '/',
                 new[] { ListColumn.Title, ListColumn.When, ListColumn.Place }.Select(about =>
-                    string.Join(' ', table.Texts(it, about))
+                    string.Join(' ', table.Texts(row, about))
                 )
             )
         );

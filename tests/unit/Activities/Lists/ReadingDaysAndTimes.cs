@@ -73,14 +73,14 @@ public class ReadingDaysAndTimes
             times,
             string.Join(
                 ';',
-                read.Times.Times.Select(it =>
+                read.Times.Times.Select(time =>
                     string.Create(
                         CultureInfo.InvariantCulture,
-                        $"{string.Concat(it.Days.Select(day => (int)day).Order())} {it.Starts:HH:mm}-{it.Ends:HH:mm}"
+                        $"{string.Concat(time.Days.Select(day => (int)day).Order())} {time.Starts:HH:mm}-{time.Ends:HH:mm}"
                     )
-                    + (it.OfMonth is { } week ? $" {week}" : "")
+                    + (time.OfMonth is { } week ? $" {week}" : "")
                     + (
-                        it.Every == 2
+                        time.Every == 2
                             ? string.Create(CultureInfo.InvariantCulture, $" /2 {read.Times.From:yyyy-MM-dd}")
                             : ""
                     )

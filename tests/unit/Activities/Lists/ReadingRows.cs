@@ -149,7 +149,9 @@ public class ReadingRows
 
         Assert.Equal(
             place,
-            row.Facts?.Place is { } it ? $"{it.Town}|{it.Venue}|{it.Address}" : row.Question!.Kind.ToString()
+            row.Facts?.Place is { } offeringPlace
+                ? $"{offeringPlace.Town}|{offeringPlace.Venue}|{offeringPlace.Address}"
+                : row.Question!.Kind.ToString()
         );
     }
 

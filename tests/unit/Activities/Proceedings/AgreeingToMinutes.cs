@@ -68,34 +68,34 @@ public class AgreeingToMinutes
     public void is_counted_rightly_whatever_happens()
     {
         Random random = new(20261123);
-        var it = WithMinutes;
+        var proceedings = WithMinutes;
         Dictionary<int, string> last = [];
         for (var i = 0; i < 2000; i++)
         {
             var who = random.Next(1, 30);
             if (random.Next(12) == 0)
             {
-                it = it.After(state =>
+                proceedings = proceedings.After(state =>
                     state.Write(Organiser, state.Minutes!.Version, Text(PartId.Minutes, "Referat", $"{random.Next(4)}"))
                 );
             }
             else
             {
-                it = Agreed(it, who);
-                last[who] = $"{it.Minutes!.Version}";
+                proceedings = Agreed(proceedings, who);
+                last[who] = $"{proceedings.Minutes!.Version}";
             }
 
-            Assert.Equal(last.Count(one => one.Value == $"{it.Minutes!.Version}"), it.Agreed);
-            Assert.Equal(last.Count, it.Agreements.Count);
+            Assert.Equal(last.Count(one => one.Value == $"{proceedings.Minutes!.Version}"), proceedings.Agreed);
+            Assert.Equal(last.Count, proceedings.Agreements.Count);
         }
 
-        var woken = JournalJson.Read<ActivityProceedings>(JournalJson.Write(it));
-        Assert.Equal(JournalJson.Write(it), JournalJson.Write(woken));
-        Assert.Equal(it.Agreed, woken.Agreed);
+        var woken = JournalJson.Read<ActivityProceedings>(JournalJson.Write(proceedings));
+        Assert.Equal(JournalJson.Write(proceedings), JournalJson.Write(woken));
+        Assert.Equal(proceedings.Agreed, woken.Agreed);
     }
 
-    private static ActivityProceedings Agreed(ActivityProceedings it, params int[] numbers) =>
-        numbers.Aggregate(it, (state, number) =>
+    private static ActivityProceedings Agreed(ActivityProceedings proceedings, params int[] numbers) =>
+        numbers.Aggregate(proceedings, (state, number) =>
             state.After(one =>
                 one.Agree(Held.Person(number), Participant with { Seat = Held.Id(number) }, one.Minutes!.Hash)
             )

@@ -61,6 +61,9 @@ public class ErasingEarlierVersions
             Word(corrected.After(it => Erase(it, 1, raw)).Write(Organiser, 2, raw))
         );
 
-    private static Decision<ProceedingsEvent> Erase(ActivityProceedings it, int? version, params Part[] versions) =>
-        it.Redact(Organiser, new(PartId.Minutes, version, "Et navn"), versions, "reason", Noon);
+    private static Decision<ProceedingsEvent> Erase(
+        ActivityProceedings proceedings,
+        int? version,
+        params Part[] versions
+    ) => proceedings.Redact(Organiser, new(PartId.Minutes, version, "Et navn"), versions, "reason", Noon);
 }

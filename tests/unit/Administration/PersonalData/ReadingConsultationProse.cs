@@ -112,9 +112,9 @@ public class ReadingConsultationProse(ITestOutputHelper output)
             text =>
                 PersonalDataCheck
                     .Run(text, secret)
-                    .Any(it =>
-                        it.From < text.IndexOf(what, StringComparison.Ordinal) + what.Length
-                        && it.To > text.IndexOf(what, StringComparison.Ordinal)
+                    .Any(finding =>
+                        finding.From < text.IndexOf(what, StringComparison.Ordinal) + what.Length
+                        && finding.To > text.IndexOf(what, StringComparison.Ordinal)
                     )
         );
     }

@@ -5,7 +5,8 @@ namespace NetworkBackend.Tests.Consultations;
 
 public class ArrangingSections
 {
-    private static int[] Numbers(Consultation it) => [.. it.Response.Parts.Select(part => part.Number)];
+    private static int[] Numbers(Consultation consultation) =>
+        [.. consultation.Response.Parts.Select(part => part.Number)];
 
     [Fact]
     public void moves_them_and_keeps_their_numbers()

@@ -99,8 +99,13 @@ public class BeginningAnAnswer
 
 public class WaitingForSignatures
 {
-    private static IEnumerable<string> TasksOf(NetworkBackend.Members.OrganisationId centre, Consultation it) =>
-        it.Response.StepsFor(centre, it.Plan, it.Deadline, false).Select(step => step.Type);
+    private static IEnumerable<string> TasksOf(
+        NetworkBackend.Members.OrganisationId centre,
+        Consultation consultation
+    ) =>
+        consultation
+            .Response.StepsFor(centre, consultation.Plan, consultation.Deadline, false)
+            .Select(step => step.Type);
 
     [Fact]
     public void goes_on_when_the_deadline_moves_to_tomorrow()

@@ -41,13 +41,13 @@ public class DiscussingAResponse
     [InlineData(ResponseState.Abandoned, "response.not_discussed", "response.not_under_way")]
     public void happens_while_it_is(ResponseState state, string says, string resolves)
     {
-        var it = discussed with { Response = discussed.Response with { State = state } };
+        var consultation = discussed with { Response = discussed.Response with { State = state } };
         foreach (var who in new[] { "lead", "operator" })
         {
             Assert.Equal(
                 [("propose", says), ("comment", says), ("resolve", resolves), ("accept", says), ("reject", says)],
                 steps.Select(step =>
-                    (step, Word(Step(it, step, Who(state == ResponseState.None ? "public" : who), Noon)))
+                    (step, Word(Step(consultation, step, Who(state == ResponseState.None ? "public" : who), Noon)))
                 )
             );
         }
@@ -59,11 +59,15 @@ public class DiscussingAResponse
     [InlineData(ConsultationState.Closed, "consultation.is_closed")]
     public void happens_while_the_hearing_is(ConsultationState state, string outcome)
     {
-        var it = discussed with { State = state };
-        Assert.All(steps, step => Assert.Equal((step, outcome), (step, Word(Step(it, step, Editor(Varres), Noon)))));
-        Assert.All(steps, step => Assert.Equal((step, "yes"), (step, Word(Step(it, step, Caller.System, Noon)))));
+        var consultation = discussed with { State = state };
         Assert.All(steps, step =>
-            Assert.Equal((step, "response.not_found"), (step, Word(Step(it, step, Editor(Sagatun), Noon))))
+            Assert.Equal((step, outcome), (step, Word(Step(consultation, step, Editor(Varres), Noon))))
+        );
+        Assert.All(steps, step =>
+            Assert.Equal((step, "yes"), (step, Word(Step(consultation, step, Caller.System, Noon))))
+        );
+        Assert.All(steps, step =>
+            Assert.Equal((step, "response.not_found"), (step, Word(Step(consultation, step, Editor(Sagatun), Noon))))
         );
     }
 
@@ -184,16 +188,27 @@ public class DiscussingAResponse
             _ => Caller.System,
         };
 
-    private static Decision<ConsultationEvent> Step(Consultation it, string step, Caller by, DateTimeOffset now)
+    private static Decision<ConsultationEvent> Step(
+        Consultation consultation,
+        string step,
+        Caller by,
+        DateTimeOffset now
+    )
     {
-        var notOpen = it.NotOpenTo(by, now);
+        var notOpen = consultation.NotOpenTo(by, now);
         return step switch
         {
-            "propose" => it.Response.Propose(by, new(0, 1, 2, 0, 2, "stored"), it.Plan, notOpen, now),
-            "comment" => it.Response.Comment(by, 1, 1, "Ja.", "stored", it.Plan, notOpen, now),
-            "resolve" => it.Response.Resolve(by, 1, notOpen),
-            "accept" => it.Response.Accept(by, 1, 2, Section(1, "Ni støtter forslaget."), notOpen),
-            _ => it.Response.Reject(by, 1, "Nei", "hash", notOpen),
+            "propose" => consultation.Response.Propose(
+                by,
+                new(0, 1, 2, 0, 2, "stored"),
+                consultation.Plan,
+                notOpen,
+                now
+            ),
+            "comment" => consultation.Response.Comment(by, 1, 1, "Ja.", "stored", consultation.Plan, notOpen, now),
+            "resolve" => consultation.Response.Resolve(by, 1, notOpen),
+            "accept" => consultation.Response.Accept(by, 1, 2, Section(1, "Ni støtter forslaget."), notOpen),
+            _ => consultation.Response.Reject(by, 1, "Nei", "hash", notOpen),
         };
     }
 }

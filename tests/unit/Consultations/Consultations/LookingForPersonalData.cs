@@ -15,16 +15,16 @@ public class LookingForPersonalData
     [Fact]
     public void finds_it_where_it_is_written()
     {
-        var (it, at) = (
+        var (placedFinding, at) = (
             found.Response.Findings.Single(),
             Findings.Of(new("con-aaaaaaaaaaaa"), 1, "Del 1", $"{Called}\n").Single()
         );
         Assert.Equal(
             (FindingKind.TelephoneNumber, 1, ResponseFindings.IdOf(at), "22 33 44 55"),
-            (it.Finding.Kind, it.Section!.Value, it.Finding.Id, at.Excerpt)
+            (placedFinding.Finding.Kind, placedFinding.Section!.Value, placedFinding.Finding.Id, at.Excerpt)
         );
-        Assert.NotEqual(it.Finding.Id, Section(2, Called).Findings.Single().Id);
-        Assert.Equal(it.Finding.Id, Section(1, $"Velkommen. {Called}").Findings.Single().Id);
+        Assert.NotEqual(placedFinding.Finding.Id, Section(2, Called).Findings.Single().Id);
+        Assert.Equal(placedFinding.Finding.Id, Section(1, $"Velkommen. {Called}").Findings.Single().Id);
     }
 
     [Fact]
@@ -75,10 +75,10 @@ public class LookingForPersonalData
             Findings = Known(Findings.Of(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
         };
         var hidden = signing.After(signing.Judge(dissent, Called));
-        var it = hidden.Response.Findings.Single();
+        var placedFinding = hidden.Response.Findings.Single();
         Assert.Empty(hidden.Response.Shown(Editor(Kbt)));
-        Assert.Equal([it], hidden.Response.Shown(Editor(Bikuben)));
-        Assert.Equal("finding.not_found", Word(hidden.Response.Confirm(Person(Kbt), it.Finding.Id, null)));
+        Assert.Equal([placedFinding], hidden.Response.Shown(Editor(Bikuben)));
+        Assert.Equal("finding.not_found", Word(hidden.Response.Confirm(Person(Kbt), placedFinding.Finding.Id, null)));
     }
 
     [Fact]

@@ -18,8 +18,8 @@ public partial class TellingTheCentres
     private static readonly Consultation reopened = Reopened(
         Signing
             .Signed(Kbt)
-            .After(it =>
-                it.Judge(
+            .After(response =>
+                response.Judge(
                     Leader(Varres),
                     Signing.Says(Varres, Verdict.SignExcept, 2),
                     "Ikke den andre.",
@@ -28,8 +28,8 @@ public partial class TellingTheCentres
                     Noon
                 )
             )
-            .After(it =>
-                it.Judge(
+            .After(response =>
+                response.Judge(
                     Leader(Bikuben),
                     Signing.Says(Bikuben, Verdict.Dissent),
                     "Vi er uenige.",
@@ -189,11 +189,11 @@ public partial class TellingTheCentres
         new(
             "adds a receipt",
             submitted,
-            it =>
-                it.Response.ChangeSubmission(
+            consultation =>
+                consultation.Response.ChangeSubmission(
                     Editor(Kbt),
                     null,
-                    it.Revision,
+                    consultation.Revision,
                     new(null, "Mottatt", null, null),
                     new(null, "hash", null, null)
                 ),
@@ -243,17 +243,17 @@ public partial class TellingTheCentres
     {
         Assert.Null(decision.Refusal?.Code);
         Assert.NotEmpty(decision.Events);
-        var (it, told, version) = (before, new List<(string Type, string Centre, string? Sections)>(), 1);
+        var (consultation, told, version) = (before, new List<(string Type, string Centre, string? Sections)>(), 1);
         foreach (var change in decision.Events)
         {
-            var after = it.With(change);
+            var after = consultation.With(change);
             var inserted = new ConsultationDefinition()
-                .Rows(new("con-aaaaaaaaaaaa", change, it, after, version++, Noon))
+                .Rows(new("con-aaaaaaaaaaaa", change, consultation, after, version++, Noon))
                 .Where(row => row.Sql.Contains("INTO notice ", StringComparison.Ordinal));
             told.AddRange(
                 inserted.Select(row => ((string)row.Values[2]!, (string)row.Values[0]!, (string?)row.Values[5]))
             );
-            it = after;
+            consultation = after;
         }
 
         Assert.Equal(told.Distinct(), told);
@@ -266,36 +266,38 @@ public partial class TellingTheCentres
         );
     }
 
-    private static Consultation Sign(Consultation it) =>
-        it.Frozen().After(response => response.BeginSigning(Editor(Kbt), it.Plan, null, Noon));
+    private static Consultation Sign(Consultation consultation) =>
+        consultation.Frozen().After(response => response.BeginSigning(Editor(Kbt), consultation.Plan, null, Noon));
 
-    private static Consultation Reopened(Consultation it) =>
-        it.After(response => response.Reopen(Editor(Kbt), "Feil tall", "hash", it.Plan, null, Noon));
+    private static Consultation Reopened(Consultation consultation) =>
+        consultation.After(response =>
+            response.Reopen(Editor(Kbt), "Feil tall", "hash", consultation.Plan, null, Noon)
+        );
 
-    private static Decision<ConsultationEvent> Begin(Consultation it) =>
-        it.Response.Begin(
+    private static Decision<ConsultationEvent> Begin(Consultation consultation) =>
+        consultation.Response.Begin(
             Editor(Kbt),
-            it,
+            consultation,
             new(Kbt, [Varres, Bikuben], "nb", TwoOfThree, false, []),
             NothingMissing,
             [Section(1, "Vi støtter forslaget.")],
             Noon
         );
 
-    private static Decision<ConsultationEvent> BeginSigning(Consultation it) =>
-        it.Response.BeginSigning(Editor(Kbt), it.Plan, null, Noon);
+    private static Decision<ConsultationEvent> BeginSigning(Consultation consultation) =>
+        consultation.Response.BeginSigning(Editor(Kbt), consultation.Plan, null, Noon);
 
-    private static Decision<ConsultationEvent> Change(Consultation it, Changed to) =>
-        it.Change(
+    private static Decision<ConsultationEvent> Change(Consultation consultation, Changed to) =>
+        consultation.Change(
             Editor(Kbt),
             null,
             new(to.Title, null, null, to.Deadline is { } deadline ? new(deadline, null) : null, null, null, to.Rule),
             Noon
         );
 
-    private static Decision<ConsultationEvent> Dissent(Consultation it) =>
-        it.Judge(
-            it.Says(Bikuben, Verdict.Dissent) with
+    private static Decision<ConsultationEvent> Dissent(Consultation consultation) =>
+        consultation.Judge(
+            consultation.Says(Bikuben, Verdict.Dissent) with
             {
                 Findings = Known(Findings.Of(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
             },

@@ -24,7 +24,7 @@ public class WritingAHearingDown
     [Theory, MemberData(nameof(Wrong))]
     public void says_what_it_is_and_until_when(string what, string outcome)
     {
-        var it = what switch
+        var consultation = what switch
         {
             "no title" => Found with { Profile = Profile with { Title = " " } },
             "a title of two lines" => Found with { Profile = Profile with { Title = "NOU\n2026" } },
@@ -43,14 +43,22 @@ public class WritingAHearingDown
             "a deadline that has passed" => Found with { Deadline = new(Noon, null) },
             _ => Found with { Deadline = new(Noon.AddMicroseconds(1), null) },
         };
-        Assert.Equal(outcome, Word(Consultation.None.Discover(Editor(Kbt), it, NothingMissing, Noon)));
+        Assert.Equal(outcome, Word(Consultation.None.Discover(Editor(Kbt), consultation, NothingMissing, Noon)));
         Assert.Equal(
             outcome,
             Word(
                 Discovered.Change(
                     Editor(Kbt),
                     null,
-                    new(it.Profile.Title, it.Profile.Issuer, null, it.Deadline, it.Profile.Documents, null, it.Rule),
+                    new(
+                        consultation.Profile.Title,
+                        consultation.Profile.Issuer,
+                        null,
+                        consultation.Deadline,
+                        consultation.Profile.Documents,
+                        null,
+                        consultation.Rule
+                    ),
                     Noon
                 )
             )
@@ -144,11 +152,18 @@ public class WritingAHearingDown
     public void is_answered_with_a_verdict() =>
         Assert.Equal("verdict.none", Word(Signing.Judge(Signing.Says(Varres, Verdict.None))));
 
-    private static string Answered(Consultation it, string language)
+    private static string Answered(Consultation consultation, string language)
     {
         NewResponse response = new(Kbt, [Varres, Bikuben], language, TwoOfThree, false, []);
         return Word(
-            it.Response.Begin(Editor(Kbt), it, response, NothingMissing, [Section(1, "Vi støtter forslaget.")], Noon)
+            consultation.Response.Begin(
+                Editor(Kbt),
+                consultation,
+                response,
+                NothingMissing,
+                [Section(1, "Vi støtter forslaget.")],
+                Noon
+            )
         );
     }
 }

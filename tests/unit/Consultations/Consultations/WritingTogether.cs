@@ -109,7 +109,7 @@ public class TheStatesOfAResponse
     [InlineData("abandoned", "abandon", "so")]
     public void allow_these_steps(string state, string step, string outcome)
     {
-        var it = state switch
+        var consultation = state switch
         {
             "drafting" => Begun,
             "frozen" => Begun.Frozen(),
@@ -117,9 +117,9 @@ public class TheStatesOfAResponse
             "ready" => Signing.Signed(Kbt, Varres, Bikuben),
             _ => Begun.After(response => response.Abandon(Editor(Kbt), "Ble for sent", "hash")),
         };
-        Assert.Equal(outcome, Word(Step(it, step, Editor(Kbt))));
-        Assert.Equal("response.not_lead", Word(Step(it, step, Editor(Varres))));
-        Assert.Equal("response.not_found", Word(Step(it, step, Leader(Sagatun))));
+        Assert.Equal(outcome, Word(Step(consultation, step, Editor(Kbt))));
+        Assert.Equal("response.not_lead", Word(Step(consultation, step, Editor(Varres))));
+        Assert.Equal("response.not_found", Word(Step(consultation, step, Leader(Sagatun))));
     }
 
     [Fact]
@@ -136,11 +136,23 @@ public class TheStatesOfAResponse
     public void begin_in_an_open_hearing(ConsultationState state, string outcome)
     {
         NewResponse response = new(Kbt, [Varres], "nb", new(1, [], IfMissed.DoNotSubmit), false, []);
-        var it = Opened with { State = state };
-        Assert.Equal(outcome, Word(it.Response.Begin(Editor(Kbt), it, response, NothingMissing, [], Noon)));
+        var consultation = Opened with { State = state };
+        Assert.Equal(
+            outcome,
+            Word(consultation.Response.Begin(Editor(Kbt), consultation, response, NothingMissing, [], Noon))
+        );
         Assert.Equal(
             "yes",
-            Word(it.Response.Begin(Caller.System, it, response, NothingMissing, [], Deadline.AddYears(1)))
+            Word(
+                consultation.Response.Begin(
+                    Caller.System,
+                    consultation,
+                    response,
+                    NothingMissing,
+                    [],
+                    Deadline.AddYears(1)
+                )
+            )
         );
     }
 
@@ -168,15 +180,15 @@ public class TheStatesOfAResponse
     }
 
     private static NetworkBackend.Shared.Journals.Decision<ConsultationEvent> Step(
-        Consultation it,
+        Consultation consultation,
         string step,
         Caller by
     ) =>
         step switch
         {
-            "freeze" => it.Response.Freeze(by, null),
-            "sign" => it.Response.BeginSigning(by, it.Plan, null, Noon),
-            "reopen" => it.Response.Reopen(by, "Ny kunnskap", "hash", it.Plan, null, Noon),
-            _ => it.Response.Abandon(by, "Ble for sent", "hash"),
+            "freeze" => consultation.Response.Freeze(by, null),
+            "sign" => consultation.Response.BeginSigning(by, consultation.Plan, null, Noon),
+            "reopen" => consultation.Response.Reopen(by, "Ny kunnskap", "hash", consultation.Plan, null, Noon),
+            _ => consultation.Response.Abandon(by, "Ble for sent", "hash"),
         };
 }

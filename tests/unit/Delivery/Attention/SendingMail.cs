@@ -17,9 +17,9 @@ public class SendingMail
     private static async Task Send(MockMailServer server, params MailMessage[] mails)
     {
         await using var connection = Of(server).Connect();
-        foreach (var it in mails)
+        foreach (var message in mails)
         {
-            await connection.Send(it, CancellationToken.None);
+            await connection.Send(message, CancellationToken.None);
         }
     }
 

@@ -190,8 +190,8 @@ public class PinningAnEntry
 
     [Fact]
     public void is_guarded_by_the_row_of_the_entry() =>
-        Assert.All(new FeedEvent[] { new EntryPinned(update, noon), new EntryUnpinned(update) }, it =>
-            Assert.Single(new FeedDefinition().Rows(new("all", it, Feed.Empty, Feed.Empty, 7, noon)), row =>
+        Assert.All(new FeedEvent[] { new EntryPinned(update, noon), new EntryUnpinned(update) }, change =>
+            Assert.Single(new FeedDefinition().Rows(new("all", change, Feed.Empty, Feed.Empty, 7, noon)), row =>
                 row.Rule == FeedDefinition.NoSuchEntry
             )
         );

@@ -19,8 +19,8 @@ public class RowsOfAFeed
             new EntryChanged(update, 2, 2),
             new EntryLeft(update, 3),
         ];
-        Assert.All(history, it =>
-            Assert.Single(new FeedDefinition().Rows(new("all", it, Feed.Empty, Feed.Empty, 7, noon)), row =>
+        Assert.All(history, change =>
+            Assert.Single(new FeedDefinition().Rows(new("all", change, Feed.Empty, Feed.Empty, 7, noon)), row =>
                 row.Rule == FeedDefinition.OlderNews
             )
         );

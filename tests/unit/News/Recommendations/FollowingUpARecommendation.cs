@@ -131,43 +131,43 @@ public class FollowingUpARecommendation
     }
 
     private static Decision<RecommendationEvent> Write(
-        ReportRecommendations it,
+        ReportRecommendations recommendations,
         ImmutableArray<WrittenRecommendation> items,
         Caller? by = null,
         ReportFacts? of = null
-    ) => it.Write(by ?? Editor(Sagatun), of ?? report, items, it.TextsOf(items), Noon);
+    ) => recommendations.Write(by ?? Editor(Sagatun), of ?? report, items, recommendations.TextsOf(items), Noon);
 
     private static Decision<RecommendationEvent> Answer(
-        ReportRecommendations it,
+        ReportRecommendations recommendations,
         int number,
         RecommendationAnswer answer,
         Caller? by = null,
         ReportFacts? of = null,
         bool erases = false
     ) =>
-        it.Answer(
+        recommendations.Answer(
             by ?? Editor(Bikuben),
             of ?? report,
             number,
             answer,
-            it.TextOf(number, RecommendationStep.Answered, answer.Text)?.Hash,
+            recommendations.TextOf(number, RecommendationStep.Answered, answer.Text)?.Hash,
             erases,
             Noon,
             today
         );
 
     private static Decision<RecommendationEvent> See(
-        ReportRecommendations it,
+        ReportRecommendations recommendations,
         string text,
         DateOnly? again,
         Caller? by = null
     ) =>
-        it.See(
+        recommendations.See(
             by ?? Editor(Sagatun),
             report,
             1,
             text,
-            it.TextOf(1, RecommendationStep.Seen, text)?.Hash,
+            recommendations.TextOf(1, RecommendationStep.Seen, text)?.Hash,
             again,
             false,
             Noon,
@@ -178,13 +178,15 @@ public class FollowingUpARecommendation
         Assert.IsType<RecommendationsRedacted>(decision.Events[^1]).Hashes;
 
     private static ReportRecommendations After(
-        ReportRecommendations it,
+        ReportRecommendations recommendations,
         Func<ReportRecommendations, Decision<RecommendationEvent>> decide
     ) =>
-        decide(it) is { Refusal: { } refusal }
+        decide(recommendations) is { Refusal: { } refusal }
             ? throw new InvalidOperationException(refusal.Code)
             : JournalJson.Read<ReportRecommendations>(
-                JournalJson.Write(decide(it).Events.Aggregate(it, (state, change) => state.With(change)))
+                JournalJson.Write(
+                    decide(recommendations).Events.Aggregate(recommendations, (state, change) => state.With(change))
+                )
             );
 
     private static string Word(Decision<RecommendationEvent> decision) =>

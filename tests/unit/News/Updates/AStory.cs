@@ -133,9 +133,15 @@ public class AStory
             _version++;
             (Known, Entry) = change switch
             {
-                EntryJoined it => (new KnownEntry(it.Source, true), new Shown(_version, _version, it.Revision)),
-                EntryChanged it => (new KnownEntry(it.Source, true), new Shown(Entry!.Place, _version, it.Revision)),
-                EntryLeft it => (new KnownEntry(it.Source, false), null),
+                EntryJoined joined => (
+                    new KnownEntry(joined.Source, true),
+                    new Shown(_version, _version, joined.Revision)
+                ),
+                EntryChanged changed => (
+                    new KnownEntry(changed.Source, true),
+                    new Shown(Entry!.Place, _version, changed.Revision)
+                ),
+                EntryLeft left => (new KnownEntry(left.Source, false), null),
                 _ => (Known, Entry),
             };
             Joined ??= at;

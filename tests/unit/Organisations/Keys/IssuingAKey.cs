@@ -161,7 +161,9 @@ public class PresentingAKey
     public void says_who_asks() =>
         Assert.Equal(
             (new OrganisationId("kbt"), Role.Editor, id),
-            key.Authenticate(id, Secret, null, noon).Value is { } it ? (it.Organisation, it.Role, it.Key) : default
+            key.Authenticate(id, Secret, null, noon).Value is { } caller
+                ? (caller.Organisation, caller.Role, caller.Key)
+                : default
         );
 
     [Fact]

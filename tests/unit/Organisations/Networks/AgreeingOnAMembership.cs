@@ -139,7 +139,10 @@ public class AgreeingOnAMembership
 
     [Fact]
     public void begins_anew_after_it_ended() =>
-        Assert.Equal((null, null), left.With(new MemberInvited("observer")) is var it ? (it.Since, it.Until) : default);
+        Assert.Equal(
+            (null, null),
+            left.With(new MemberInvited("observer")) is var membership ? (membership.Since, membership.Until) : default
+        );
 
     [Fact]
     public void keeps_every_period_of_it()

@@ -143,19 +143,24 @@ public class RandomMemberships
                 : null;
         }
 
-        private Decision<MembershipEvent> Decide(Membership it, string command, string role, MembershipContext facts) =>
+        private Decision<MembershipEvent> Decide(
+            Membership membership,
+            string command,
+            string role,
+            MembershipContext facts
+        ) =>
             command switch
             {
-                "invite" => it.Invite(facts, role),
-                "apply" => it.Apply(facts, role),
-                "accept" => it.Accept(facts, null, _today),
-                "leave" => it.Leave(facts, _today),
-                _ => it.Sync(facts, role, null, _today),
+                "invite" => membership.Invite(facts, role),
+                "apply" => membership.Apply(facts, role),
+                "accept" => membership.Accept(facts, null, _today),
+                "leave" => membership.Leave(facts, _today),
+                _ => membership.Sync(facts, role, null, _today),
             };
 
-        private static bool Agree(Model model, Membership it) =>
-            (!model.IsKnown || model.Role == it.Role)
-            && it.State
+        private static bool Agree(Model model, Membership membership) =>
+            (!model.IsKnown || model.Role == membership.Role)
+            && membership.State
                 == (
                     model.Yes.Count == 2 ? MembershipState.Active
                     : model.Yes.Contains(Side.Network) ? MembershipState.Invited
@@ -165,13 +170,14 @@ public class RandomMemberships
                 );
 
         /// <summary>Periods come one after the other, and the last goes on exactly while the organisation is a member.</summary>
-        private static bool IsWhole(Membership it) =>
-            it.Periods.Zip(it.Periods.Skip(1)).All(pair => pair.First.Until <= pair.Second.Since)
-            && it.Periods.Index()
+        private static bool IsWhole(Membership membership) =>
+            membership.Periods.Zip(membership.Periods.Skip(1)).All(pair => pair.First.Until <= pair.Second.Since)
+            && membership
+                .Periods.Index()
                 .All(period =>
                     period.Item.Until >= period.Item.Since
-                    || (period.Item.Until is null && period.Index == it.Periods.Length - 1)
+                    || (period.Item.Until is null && period.Index == membership.Periods.Length - 1)
                 )
-            && (it.Periods is [.., { Until: null }]) == (it.State == MembershipState.Active);
+            && (membership.Periods is [.., { Until: null }]) == (membership.State == MembershipState.Active);
     }
 }

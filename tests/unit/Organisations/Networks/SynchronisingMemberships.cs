@@ -73,8 +73,8 @@ public class SynchronisingMemberships
     [Fact]
     public void never_makes_a_member_without_the_organisation()
     {
-        Assert.All(new[] { none, invited, left }, it =>
-            Assert.DoesNotContain(Events(it.Sync(coordinator, "observer", null, today)), change =>
+        Assert.All(new[] { none, invited, left }, membership =>
+            Assert.DoesNotContain(Events(membership.Sync(coordinator, "observer", null, today)), change =>
                 change is MembershipAgreed
             )
         );

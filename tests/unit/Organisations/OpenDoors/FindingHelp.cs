@@ -76,9 +76,9 @@ public class FindingHelp
         Assert.All(
             DefaultHelpWords
                 .All.SelectMany(it => it.LeadsTo)
-                .Where(it =>
-                    it.Text.Contains("ikke", StringComparison.Ordinal)
-                    || it.Text.Contains("Hele", StringComparison.Ordinal)
+                .Where(target =>
+                    target.Text.Contains("ikke", StringComparison.Ordinal)
+                    || target.Text.Contains("Hele", StringComparison.Ordinal)
                 ),
             it => Assert.NotNull(it.TextInNynorsk)
         );

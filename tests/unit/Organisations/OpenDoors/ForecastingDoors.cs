@@ -44,10 +44,10 @@ public class ForecastingDoors
     {
         var now = TestClock.OrdinaryDay;
         var doors = Copy(Houses(new(2026, 11, 3)), now).Doors(now + DoorForecast.TrustedFor);
-        Assert.All(doors, it =>
+        Assert.All(doors, door =>
             Assert.Equal(
-                (it.Centre.Value == "telephone" ? DoorState.NoVisits : DoorState.RingFirst, null, null, null),
-                (it.State, it.Opening, it.Next, it.Instead)
+                (door.Centre.Value == "telephone" ? DoorState.NoVisits : DoorState.RingFirst, null, null, null),
+                (door.State, door.Opening, door.Next, door.Instead)
             )
         );
         Assert.All(doors, it => Assert.Null(it.Staffed));

@@ -281,9 +281,9 @@ public class ExportingOffice
     private static string? Style(OpenXmlElement element) =>
         element switch
         {
-            ParagraphStyleId it => it.Val,
-            RunStyle it => it.Val,
-            TableStyle it => it.Val,
+            ParagraphStyleId id => id.Val,
+            RunStyle style => style.Val,
+            TableStyle style => style.Val,
             _ => null,
         };
 }

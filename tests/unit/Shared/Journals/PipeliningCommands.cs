@@ -87,7 +87,10 @@ public class PipeliningCommands
         _store.Fail();
         _store.Let();
         await Assert.ThrowsAsync<StorageException>(() => first);
-        Assert.Equal((1, "b"), await second is var it ? (it.Value!.Version, it.Value.State.Taken.Single()) : default);
+        Assert.Equal(
+            (1, "b"),
+            await second is var outcome ? (outcome.Value!.Version, outcome.Value.State.Taken.Single()) : default
+        );
     }
 
     [Fact]
@@ -162,7 +165,7 @@ public class PipeliningCommands
         _store.Fail();
         _store.Let();
         await Assert.ThrowsAsync<StorageException>(() => first);
-        Assert.Equal((1, 1), await second is var it ? (it.Value!.Version, it.Position) : default);
+        Assert.Equal((1, 1), await second is var outcome ? (outcome.Value!.Version, outcome.Position) : default);
     }
 
     [Fact]

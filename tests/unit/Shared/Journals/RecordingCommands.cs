@@ -145,8 +145,8 @@ public class RecordingCommands
         await _grain.Take("b");
         Assert.Equal(
             ("precondition.failed", 2L),
-            (await _grain.Take("a", "late", expected: 1)).Refusal is { } it
-                ? (it.Code, it.CurrentVersion!.Value)
+            (await _grain.Take("a", "late", expected: 1)).Refusal is { } refusal
+                ? (refusal.Code, refusal.CurrentVersion!.Value)
                 : default
         );
     }

@@ -38,7 +38,8 @@ internal sealed class SeatsConcept(int form = 1) : IAggregateDefinition<Seats, S
 
     public bool HasOutbox => true;
 
-    public Seats With(Seats state, SeatEvent change) => change is SeatTaken it ? new(state.Taken.Add(it.Who)) : state;
+    public Seats With(Seats state, SeatEvent change) =>
+        change is SeatTaken taken ? new(state.Taken.Add(taken.Who)) : state;
 
     public ImmutableArray<Statement> Rows(AppliedEvent<Seats, SeatEvent> happened) => [];
 

@@ -72,11 +72,11 @@ public class TakingATextApart
             var text = string.Concat(
                 Enumerable.Range(0, random.Next(12)).Select(_ => pieces[random.Next(pieces.Length)])
             );
-            foreach (var it in SearchWords.Of(text))
+            foreach (var word in SearchWords.Of(text))
             {
-                Assert.InRange(it.Start + it.Length, it.Start + 1, text.Length);
-                Assert.True(it.Word.Length is > 0 and <= SearchWords.Longest, text);
-                Assert.Equal(it.Word, it.Word.ToLowerInvariant());
+                Assert.InRange(word.Start + word.Length, word.Start + 1, text.Length);
+                Assert.True(word.Word.Length is > 0 and <= SearchWords.Longest, text);
+                Assert.Equal(word.Word, word.Word.ToLowerInvariant());
             }
         }
     }

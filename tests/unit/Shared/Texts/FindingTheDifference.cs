@@ -131,12 +131,12 @@ public class FindingTheDifference
 
     private static string Shown(IEnumerable<DifferenceRun> runs) =>
         string.Concat(
-            runs.Select(it =>
-                it.Kind switch
+            runs.Select(run =>
+                run.Kind switch
                 {
-                    RunKind.Removed => $"{{-{it.Text}}}",
-                    RunKind.Added => $"{{+{it.Text}}}",
-                    _ => it.Text,
+                    RunKind.Removed => $"{{-{run.Text}}}",
+                    RunKind.Added => $"{{+{run.Text}}}",
+                    _ => run.Text,
                 }
             )
         );

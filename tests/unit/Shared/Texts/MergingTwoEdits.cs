@@ -152,20 +152,20 @@ public class MergingTwoEdits
         return (before, texts.Edited(before, seed % 7), texts.Edited(before, seed % 5));
     }
 
-    private static PartKind KindOf(MergePart it) =>
-        it.Mine == it.Theirs ? (it.Mine == it.Base ? PartKind.Unchanged : PartKind.BothTheSame)
-        : it.Theirs == it.Base ? PartKind.OnlyMine
-        : it.Mine == it.Base ? PartKind.OnlyTheirs
+    private static PartKind KindOf(MergePart part) =>
+        part.Mine == part.Theirs ? (part.Mine == part.Base ? PartKind.Unchanged : PartKind.BothTheSame)
+        : part.Theirs == part.Base ? PartKind.OnlyMine
+        : part.Mine == part.Base ? PartKind.OnlyTheirs
         : PartKind.Conflict;
 
-    private static string Shown(MergePart it) =>
-        it.Kind switch
+    private static string Shown(MergePart part) =>
+        part.Kind switch
         {
-            PartKind.Unchanged => $"= {it.Base}",
-            PartKind.OnlyMine => $"m {it.Mine}",
-            PartKind.OnlyTheirs => $"t {it.Theirs}",
-            PartKind.BothTheSame => $"s {it.Mine}",
-            _ => $"! {it.Base}>{it.Mine}<{it.Theirs}",
+            PartKind.Unchanged => $"= {part.Base}",
+            PartKind.OnlyMine => $"m {part.Mine}",
+            PartKind.OnlyTheirs => $"t {part.Theirs}",
+            PartKind.BothTheSame => $"s {part.Mine}",
+            _ => $"! {part.Base}>{part.Mine}<{part.Theirs}",
         };
 }
 

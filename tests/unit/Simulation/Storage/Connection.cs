@@ -70,12 +70,12 @@ internal sealed class Connection(Database database, Place outside, Func<Faults> 
     private async Task<AppendResult> InTwo(AppendRequest request)
     {
         var result = await Add(() => database.Apply(request), () => { });
-        return result is AppendResult.Appended it && request.Command is not null
+        return result is AppendResult.Appended appended && request.Command is not null
             ? await Add(
                 () =>
                 {
-                    database.Remember(request, it.Position);
-                    return it;
+                    database.Remember(request, appended.Position);
+                    return appended;
                 },
                 () => { }
             )

@@ -45,63 +45,66 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
         );
     }
 
-    private async Task<DeskResponse> Answer(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Answer(DeskRequest request, CancellationToken cancellation)
     {
-        var (list, error) = await Read(it, cancellation);
-        var button = it.Button;
+        var (list, error) = await Read(request, cancellation);
+        var button = request.Button;
         if (error is not null || button is not (Publish or Draft))
         {
-            return await Page(it.At.With(error), list);
+            return await Page(request.At.With(error), list);
         }
 
         if (list.IsStored)
         {
-            return (await Page(it.At with { Done = it.At.Words.ListIsStored }, list)) with { HasSaved = true };
+            return (await Page(request.At with { Done = request.At.Words.ListIsStored }, list)) with
+            {
+                HasSaved = true,
+            };
         }
 
         if (!list.Rows.Any(row => row.State == ImportedState.Ready))
         {
-            return await Page(it.At.With(it.At.Words.NothingToSave), list);
+            return await Page(request.At.With(request.At.Words.NothingToSave), list);
         }
 
-        if (it.Has("lest") && !list.WasShown(it.Text("lest"), it.Text("vist")))
+        if (request.Has("lest") && !list.WasShown(request.Text("lest"), request.Text("vist")))
         {
-            return await Page(it.At.With(it.At.Words.LookOnceMore), list);
+            return await Page(request.At.With(request.At.Words.LookOnceMore), list);
         }
 
         var offerings = list
             .Rows.Where(row => row.IsListed)
-            .Select(row => new ListedOffering(it.Made<OfferingId>("off", $":{row.Number}"), row.Facts!));
+            .Select(row => new ListedOffering(request.Made<OfferingId>("off", $":{row.Number}"), row.Facts!));
         var results = await grains
-            .OfferingImport(it.Organisation)
-            .Import(it.Command(), [.. offerings], button == Publish, cancellation);
+            .OfferingImport(request.Organisation)
+            .Import(request.Command(), [.. offerings], button == Publish, cancellation);
         list = list with { Rows = list.Rows.WithResults(results, (row, result) => row.Imported(result)) };
         var number = results.Count(result => result.Succeeded);
         var page = await Page(
-            number == 0 ? it.At : it.At with { Done = it.At.Words.ListSaved(number, button == Publish) },
+            number == 0 ? request.At : request.At with { Done = request.At.Words.ListSaved(number, button == Publish) },
             list
         );
         return page with { HasSaved = !list.Rows.Any(row => row.State == ImportedState.Asked) };
     }
 
     /// <summary>Reads the file, or the text with its corrections.</summary>
-    private async Task<(ImportedList List, string? Error)> Read(DeskRequest it, CancellationToken cancellation)
+    private async Task<(ImportedList List, string? Error)> Read(DeskRequest request, CancellationToken cancellation)
     {
-        var words = it.At.Words;
+        var words = request.At.Words;
         ListFile? file = null;
-        if (it.Form.Files["fil"] is { Length: > 0 } chosen)
+        if (request.Form.Files["fil"] is { Length: > 0 } chosen)
         {
             (file, var wrong) =
                 chosen.Length > ListFiles.Largest
                     ? (null, ListFileError.TooLarge)
-                    : ListFiles.Read((await it.File("fil", cancellation))!);
+                    : ListFiles.Read((await request.File("fil", cancellation))!);
             if (wrong is { } error)
             {
                 return (ImportedList.None, words.Of(error));
             }
         }
 
-        var text = (file?.Text ?? it.Text("liste", ListFiles.Largest))
+        var text = (file?.Text ?? request.Text("liste", ListFiles.Largest))
             .ReplaceLineEndings("\n")
             .Replace("\0", "", StringComparison.Ordinal)
             .Trim('\uFEFF');
@@ -121,54 +124,56 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
                 list with
                 {
                     Notes = [.. words.NotesOn(table!, file)],
-                    Rows = await Rows(it, list, table!, cancellation),
+                    Rows = await Rows(request, list, table!, cancellation),
                 },
                 null
             );
     }
 
     private async Task<ImmutableArray<ImportedRow>> Rows(
-        DeskRequest it,
+        DeskRequest request,
         ImportedList list,
         ListedTable table,
         CancellationToken cancellation
     )
     {
         // Corrections are by row number: those of another text would go to other rows.
-        var isSame = !it.Has("lest") || it.Text("lest") == list.Digest;
+        var isSame = !request.Has("lest") || request.Text("lest") == list.Digest;
         RowReader reader = new(
             table,
-            it.At.WrittenLanguage,
-            it.At.Site.Today,
-            it.Choice("komme", OfferingAccess.ContactFirst)
+            request.At.WrittenLanguage,
+            request.At.Site.Today,
+            request.Choice("komme", OfferingAccess.ContactFirst)
         );
         var rows = table
             .Rows.Select(row =>
-                (Row: row, Fields: isSame ? Corrected(it, row.Number, reader.FieldsOf(row)) : reader.FieldsOf(row))
+                (Row: row, Fields: isSame ? Corrected(request, row.Number, reader.FieldsOf(row)) : reader.FieldsOf(row))
             )
             .ToArray();
-        var centre = (await grains.CentreQueries.Shown(it.Organisation, cancellation))?.Profile;
+        var centre = (await grains.CentreQueries.Shown(request.Organisation, cancellation))?.Profile;
         var named = rows.SelectMany(one => reader.TownsIn(one.Row, one.Fields)).Concat(RowPlaces.ToLookUp(centre));
-        RowPlaces places = new(centre, await ListedTowns.Find(grains, it, named, cancellation));
+        RowPlaces places = new(centre, await ListedTowns.Find(grains, request, named, cancellation));
 
         // What the list calls off is left out until somebody who has seen the preview takes it in.
-        var ticked = isSame ? it.Form["uten"] : default;
+        var ticked = isSame ? request.Form["uten"] : default;
         bool IsLeftOut(ImportedRow row) =>
             ticked.Contains(row.Number.ToString(CultureInfo.InvariantCulture))
-            || (!(isSame && it.Has("lest")) && row.Remarks.Any(remark => remark.Kind == RemarkKind.CalledOff));
+            || (!(isSame && request.Has("lest")) && row.Remarks.Any(remark => remark.Kind == RemarkKind.CalledOff));
 
         var read = rows.Select(one => reader.Read(one.Row, one.Fields, places))
             .Select(row => IsLeftOut(row) ? row with { State = ImportedState.LeftOut } : row)
             .ToArray();
-        var matches = await grains.OfferingImport(it.Organisation).Compare(it.By, read.ListedFacts(), cancellation);
+        var matches = await grains
+            .OfferingImport(request.Organisation)
+            .Compare(request.By, read.ListedFacts(), cancellation);
         return read.WithResults(matches, (row, match) => row.Compared(match));
     }
 
-    private static RowFields Corrected(DeskRequest it, int number, RowFields listed)
+    private static RowFields Corrected(DeskRequest request, int number, RowFields listed)
     {
         string Of(string field, string value) =>
-            it.Has(ImportedList.NameOf(field, number))
-                ? it.Line(ImportedList.NameOf(field, number), ListFiles.Largest)
+            request.Has(ImportedList.NameOf(field, number))
+                ? request.Line(ImportedList.NameOf(field, number), ListFiles.Largest)
                 : value;
         return new(
             Of("navn", listed.Title),
@@ -176,16 +181,16 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
             Of("sted", listed.Place),
             Of("by", listed.Town),
             Of("pris", listed.Price),
-            it.Choice(ImportedList.NameOf("slag", number), listed.Kind)
+            request.Choice(ImportedList.NameOf("slag", number), listed.Kind)
         );
     }
 
-    private async Task<PublicForm?> Public(DeskRequest it, CancellationToken cancellation) =>
-        it.Button != Publish
+    private async Task<PublicForm?> Public(DeskRequest request, CancellationToken cancellation) =>
+        request.Button != Publish
             ? null
             : PublicForm.Of(
                 [],
-                (await Read(it, cancellation))
+                (await Read(request, cancellation))
                     .List.Rows.Where(row => row.State == ImportedState.Ready)
                     .Select(row =>
                         string.Join(

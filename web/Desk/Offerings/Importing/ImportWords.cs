@@ -176,20 +176,20 @@ internal static class ImportWords
 
         /// <summary>Says all times, e.g. "Annenhver tirsdag 18–20".</summary>
         public string TimesRead(WeeklyTimes times, SiteWords site) => times.Times.IsEmpty ? words.OnRequest
-            : NorwegianDates.Capital(string.Join(", ", times.Times.Select(it =>
+            : NorwegianDates.Capital(string.Join(", ", times.Times.Select(time =>
             {
-                var named = words.InARow([.. it.Days.Select(site.Of)]);
-                var often = it.OfMonth switch
+                var named = words.InARow([.. time.Days.Select(site.Of)]);
+                var often = time.OfMonth switch
                 {
-                    null => $"{(it.Every == 1 ? words["hver", "kvar", "every"] : words["annenhver", "annakvar", "every other"])} {named}",
+                    null => $"{(time.Every == 1 ? words["hver", "kvar", "every"] : words["annenhver", "annakvar", "every other"])} {named}",
                     { } week => $"{words.Ordinal(week)} {named} {words["i måneden", "i månaden", "of the month"]}",
                 };
-                var clocks = NorwegianDates.Clocks(it.Starts, it.Ends, words);
-                return it switch
+                var clocks = NorwegianDates.Clocks(time.Starts, time.Ends, words);
+                return time switch
                 {
-                    _ when it.Ends > it.Starts => $"{often} {clocks}",
-                    _ when it.Ends != TimeOnly.MinValue => $"{often} {clocks} {words["neste dag", "neste dag", "the next day"]}",
-                    _ when it.Starts == it.Ends => $"{often} {words["hele døgnet", "heile døgnet", "day and night"]}",
+                    _ when time.Ends > time.Starts => $"{often} {clocks}",
+                    _ when time.Ends != TimeOnly.MinValue => $"{often} {clocks} {words["neste dag", "neste dag", "the next day"]}",
+                    _ when time.Starts == time.Ends => $"{often} {words["hele døgnet", "heile døgnet", "day and night"]}",
                     _ => $"{often} {clocks}",
                 };
             })));

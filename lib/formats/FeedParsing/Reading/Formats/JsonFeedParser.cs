@@ -137,18 +137,18 @@ internal static class JsonFeedParser
             .OfType<string>()
             .Select(it => new FeedMedia(it, null, null, true, null));
         var files = item.Listed("attachments")
-            .Select(it =>
-                Addresses.Whole(it.Text("url"), reading.Address, reading.Flaws) is { } address
+            .Select(json =>
+                Addresses.Whole(json.Text("url"), reading.Address, reading.Flaws) is { } address
                     ? new FeedMedia(
                         address,
-                        it.Text("mime_type"),
-                        it.Property("size_in_bytes") is { ValueKind: JsonValueKind.Number } size
+                        json.Text("mime_type"),
+                        json.Property("size_in_bytes") is { ValueKind: JsonValueKind.Number } size
                         && size.TryGetInt64(out var bytes)
                             ? bytes
                             : null,
-                        it.Text("mime_type")?.StartsWith("image/", StringComparison.OrdinalIgnoreCase) == true,
-                        FeedHeading.OneLine(it.Text("title")),
-                        it.Property("duration_in_seconds") is { ValueKind: JsonValueKind.Number } time
+                        json.Text("mime_type")?.StartsWith("image/", StringComparison.OrdinalIgnoreCase) == true,
+                        FeedHeading.OneLine(json.Text("title")),
+                        json.Property("duration_in_seconds") is { ValueKind: JsonValueKind.Number } time
                         && time.TryGetInt32(out var seconds)
                         && seconds > 0
                             ? seconds
@@ -170,10 +170,10 @@ internal static class JsonFeedParser
     private static string? Text(this JsonElement of, string name) =>
         of.Property(name) switch
         {
-            { ValueKind: JsonValueKind.String } it => Decoded(it) is { } text && !string.IsNullOrWhiteSpace(text)
+            { ValueKind: JsonValueKind.String } json => Decoded(json) is { } text && !string.IsNullOrWhiteSpace(text)
                 ? text
                 : null,
-            { ValueKind: JsonValueKind.Number } it => it.GetRawText(),
+            { ValueKind: JsonValueKind.Number } json => json.GetRawText(),
             _ => null,
         };
 

@@ -20,9 +20,9 @@ internal static class LinkedFeeds
             Feeds =
             [
                 .. all.Where(it => it.Name == "link" && IsFeed(it))
-                    .Select(it =>
-                        Addresses.Whole(it["href"], at, reading.Flaws) is { } address
-                            ? new LinkedFeed(address, FeedHeading.OfHtml(it["title"]), it["type"]!)
+                    .Select(element =>
+                        Addresses.Whole(element["href"], at, reading.Flaws) is { } address
+                            ? new LinkedFeed(address, FeedHeading.OfHtml(element["title"]), element["type"]!)
                             : null
                     )
                     .OfType<LinkedFeed>()

@@ -93,9 +93,9 @@ internal sealed class Element(
     /// <summary>The value of an inherited attribute, from this element or the nearest outer one.</summary>
     public string? Inherited(string attribute)
     {
-        for (var it = this; it is not null; it = it.Parent)
+        for (var element = this; element is not null; element = element.Parent)
         {
-            if (it[attribute] is { } value)
+            if (element[attribute] is { } value)
             {
                 return value;
             }

@@ -87,9 +87,9 @@ internal static class Vocabularies
             return address;
         }
 
-        for (var it = parent; it is not null; it = it.Parent)
+        for (var element = parent; element is not null; element = element.Parent)
         {
-            if (it.Prefixes is { } outer && outer.TryGetValue(prefix, out address))
+            if (element.Prefixes is { } outer && outer.TryGetValue(prefix, out address))
             {
                 return address;
             }

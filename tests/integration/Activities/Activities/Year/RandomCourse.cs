@@ -29,10 +29,10 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
         Centre = await gateway.Centre();
         Plan = new([.. days], NewAddress());
         await SaveHouse("If-None-Match");
-        var programme = days.Select(it => new
+        var programme = days.Select(date => new
             {
-                starts = $"{it:O}T18:00",
-                ends = $"{it:O}T20:00",
+                starts = $"{date:O}T18:00",
+                ends = $"{date:O}T20:00",
                 title = "Kveld",
             })
             .ToArray();

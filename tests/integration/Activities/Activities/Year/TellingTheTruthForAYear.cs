@@ -171,9 +171,9 @@ public class TellingTheTruthForAYear
 
         var hours = agenda
             .Where(it => it.State != "cancelled")
-            .Select(it =>
-                $@"(Tid|Deretter): {Oslo.Local(it.Starts):d.M.yyyy 'kl.' H.mm}(–|\nSted: .*\nSlutt: .* )"
-                + $"{Oslo.Local(it.Ends):H.mm}"
+            .Select(listed =>
+                $@"(Tid|Deretter): {Oslo.Local(listed.Starts):d.M.yyyy 'kl.' H.mm}(–|\nSted: .*\nSlutt: .* )"
+                + $"{Oslo.Local(listed.Ends):H.mm}"
             );
         foreach (var guest in course.Guests.Where(it => it.Email is not null))
         {

@@ -48,18 +48,18 @@ public class ReadingInOtherPrograms
         );
 
         Assert.Equal(
-            Sixty.Entries.Select(it =>
+            Sixty.Entries.Select(entry =>
                 (string[])
                     [
-                        it.Uid,
-                        Utc(it.Starts),
-                        Utc(it.Ends),
-                        Status(it) + " ",
-                        Title(it),
-                        (it.Description ?? "").ReplaceLineEndings("\n"),
-                        it.Place ?? "",
-                        it.Kind ?? "",
-                        it.Url ?? "",
+                        entry.Uid,
+                        Utc(entry.Starts),
+                        Utc(entry.Ends),
+                        Status(entry) + " ",
+                        Title(entry),
+                        (entry.Description ?? "").ReplaceLineEndings("\n"),
+                        entry.Place ?? "",
+                        entry.Kind ?? "",
+                        entry.Url ?? "",
                     ]
             ),
             said

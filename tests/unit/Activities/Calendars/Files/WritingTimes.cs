@@ -115,9 +115,9 @@ public class WritingTimes
     private static IEnumerable<string> Written(string starts, string ends) =>
         Example
             .Lines(Example.Entry with { Starts = Example.Time(starts), Ends = Example.Time(ends) })
-            .Where(it =>
-                it.Name.StartsWith("DTSTART", StringComparison.Ordinal)
-                || it.Name.StartsWith("DTEND", StringComparison.Ordinal)
+            .Where(line =>
+                line.Name.StartsWith("DTSTART", StringComparison.Ordinal)
+                || line.Name.StartsWith("DTEND", StringComparison.Ordinal)
             )
             .Select(it => $"{it.Name}:{it.Value}");
 

@@ -102,10 +102,10 @@ public class ReadingAFeed
                 <link rel="enclosure" type="image/jpeg" href="/bilde.jpg"/></entry></feed>
                 """,
         ];
-        Assert.All(feeds.Select(it => GivenFeeds.Read(it).Items.Single()), it =>
+        Assert.All(feeds.Select(it => GivenFeeds.Read(it).Items.Single()), feedItem =>
         {
-            Assert.Equal(expected, it.Media.Single().Address);
-            Assert.Equal(expected, new Uri(new Uri(it.Base!), "/bilde.jpg").AbsoluteUri);
+            Assert.Equal(expected, feedItem.Media.Single().Address);
+            Assert.Equal(expected, new Uri(new Uri(feedItem.Base!), "/bilde.jpg").AbsoluteUri);
         });
     }
 
