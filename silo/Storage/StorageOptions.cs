@@ -36,11 +36,11 @@ internal sealed record StorageOptions
     /// <summary>The maximum time between an event and its anchor.</summary>
     public TimeSpan AnchorDelay { get; init; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>The time after which an idle transaction is rolled back. Shorter than <see cref="LockPatience"/>, so that waiting writes succeed.</summary>
+    /// <summary>The time after which an idle transaction is rolled back. Shorter than <see cref="LockTimeout"/>, so that waiting writes succeed.</summary>
     public TimeSpan TransactionPatience { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>How long a write waits for the lock.</summary>
-    public TimeSpan LockPatience { get; init; } = TimeSpan.FromSeconds(15);
+    public TimeSpan LockTimeout { get; init; } = TimeSpan.FromSeconds(15);
 
     /// <summary>The time limit for a statement.</summary>
     public TimeSpan StatementPatience { get; init; } = TimeSpan.FromSeconds(30);

@@ -61,7 +61,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
     /// <summary>A snapshot holds all registrations, so the interval grows with their number.</summary>
     public int EventsBetweenSnapshots(Activity state) => Math.Max(100, state.Seats.All.Count / 10);
 
-    public string Act(string id, ActivityEvent change) =>
+    public string AuditSentence(string id, ActivityEvent change) =>
         change switch
         {
             ActivityProposed proposed => $"proposed the activity {id} for {proposed.Owner}",
@@ -72,11 +72,11 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             OrganiserWithdrew withdrew => $"withdrew {withdrew.Centre} as organiser of the activity {id}",
             MembersInvited invited =>
                 $"invited {Actor.And(invited.Members)} to co-organise the activity {id} as partners",
-            MemberAnswered { Consent: ConsentState.Accepted } answered => Act(
+            MemberAnswered { Consent: ConsentState.Accepted } answered => AuditSentence(
                 id,
                 new OrganiserAccepted(answered.Member)
             ),
-            MemberAnswered { Consent: ConsentState.Declined } answered => Act(
+            MemberAnswered { Consent: ConsentState.Declined } answered => AuditSentence(
                 id,
                 new OrganiserDeclined(answered.Member)
             ),
@@ -193,8 +193,8 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             .. SearchDocument.Rows(
                 $"activity/a:{happened.Id}",
                 happened.Id,
-                Sheet(happened.Before),
-                Sheet(happened.After)
+                SearchDocumentOf(happened.Before),
+                SearchDocumentOf(happened.After)
             ),
             .. Deadlines.Of($"activity/a:{happened.Id}", happened.Before.NextDue, happened.After.NextDue),
         ];
@@ -210,7 +210,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
 
     public string? MessageFor(Activity before, Activity after) => ActivityOutbox.MessageFor(before, after);
 
-    private static SearchDocument? Sheet(Activity of) =>
+    private static SearchDocument? SearchDocumentOf(Activity of) =>
         !of.IsListed || of.Facts is not { Profile: var profile }
             ? null
             : new()

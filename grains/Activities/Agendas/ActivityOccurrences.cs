@@ -83,7 +83,9 @@ internal sealed class PlacedActivity
             var mayBeWalkIn = profile is { Access: null, SignUpUrl: null } && View.Pools.All(it => it.Capacity is null);
             var isMisplaced =
                 profile.Location is { } location
-                && ActivityPlace.DoubtOf(location, profile.Place, Host) is PlaceDoubt.NoTown or PlaceDoubt.OutsideHouse;
+                && ActivityPlace.WarningFor(location, profile.Place, Host)
+                    is PlaceDoubt.NoTown
+                        or PlaceDoubt.OutsideHouse;
             return View.Format != ActivityFormat.Digital && (isGuessed || isMisplaced || mayBeWalkIn);
         }
     }

@@ -38,7 +38,7 @@ internal sealed record ActivityPlace(OccurrencePlace Shown, House? Host, Place? 
     }
 
     /// <summary>What is missing or contradictory in a place. The house is that of the location.</summary>
-    public static PlaceDoubt DoubtOf(Location location, string? line, House? house)
+    public static PlaceDoubt WarningFor(Location location, string? line, House? house)
     {
         var town = line is null ? null : Premises.Locate(house, town: null, line);
         if (location.Kind == LocationKind.House)

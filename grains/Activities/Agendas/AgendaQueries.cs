@@ -134,7 +134,7 @@ internal sealed class AgendaQueries(
     {
         var surroundings = (await copy.Current(cancellation)).Surroundings;
         var house = location.Centre is { } centre ? surroundings.House(centre) : null;
-        return ActivityPlace.DoubtOf(location, place, house);
+        return ActivityPlace.WarningFor(location, place, house);
     }
 
     public async Task<UnclearItems> Unclear(Caller by, OrganisationId centre, CancellationToken cancellation)

@@ -26,7 +26,7 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
     /// <summary>A snapshot holds a hash for each free-text answer, so the interval grows with their number.</summary>
     public int EventsBetweenSnapshots(Evaluation state) => Math.Max(100, state.Answered / 10);
 
-    public string Act(string id, EvaluationEvent change) =>
+    public string AuditSentence(string id, EvaluationEvent change) =>
         change switch
         {
             EvaluationPlanned => $"planned the evaluation of the activity {id}",

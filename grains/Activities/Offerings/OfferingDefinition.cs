@@ -37,7 +37,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
 
     public Offering With(Offering state, OfferingEvent change) => state.With(change);
 
-    public string Act(string id, OfferingEvent change) =>
+    public string AuditSentence(string id, OfferingEvent change) =>
         change switch
         {
             OfferingWritten { IsErasure: true } => $"erased texts of the offering {id}",
@@ -84,7 +84,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             .. Change(applied),
             .. Host(applied),
             .. after.RemovedFrom.Rows($"offering/v:{id}", id, after.Owner, after.Owner),
-            .. SearchDocument.Rows($"offering/v:{id}", id, Sheet(applied.Before), Sheet(after)),
+            .. SearchDocument.Rows($"offering/v:{id}", id, SearchDocumentOf(applied.Before), SearchDocumentOf(after)),
             .. Deadlines.Of($"offering/v:{id}", applied.Before.Facts?.Times.ForgetsAt, after.Facts!.Times.ForgetsAt),
         ];
     }
@@ -139,7 +139,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
         }
     }
 
-    private static SearchDocument? Sheet(Offering of) =>
+    private static SearchDocument? SearchDocumentOf(Offering of) =>
         of is not { State: OfferingState.Published, Facts: { } facts }
             ? null
             : new()

@@ -25,7 +25,7 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
     /// <summary>A snapshot holds all agreements to the minutes, so the interval grows with their number.</summary>
     public int EventsBetweenSnapshots(ActivityProceedings state) => Math.Max(100, state.Agreements.Count / 10);
 
-    public string Act(string id, ProceedingsEvent change) =>
+    public string AuditSentence(string id, ProceedingsEvent change) =>
         change switch
         {
             PartWritten written => $"wrote version {written.Part.Version} of {written.Part.Id} of the activity {id}",

@@ -21,7 +21,7 @@ internal sealed class RequestLogDefinition : IAggregateDefinition<RequestLog, Re
 
     public ImmutableArray<Statement> Rows(AppliedEvent<RequestLog, RequestEvent> happened) => [];
 
-    public string Act(string id, RequestEvent change) =>
+    public string AuditSentence(string id, RequestEvent change) =>
         change switch
         {
             PeopleSearched searched => string.Create(

@@ -47,7 +47,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
 
     public Consultation With(Consultation state, ConsultationEvent change) => state.With(change);
 
-    public string Act(string id, ConsultationEvent change) =>
+    public string AuditSentence(string id, ConsultationEvent change) =>
         change switch
         {
             ConsultationDiscovered discovered => $"created the consultation {id} for {discovered.Owner}",
@@ -211,8 +211,8 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             .. SearchDocument.Rows(
                 $"consultation/h:{happened.Id}",
                 happened.Id,
-                Sheet(happened.Before),
-                Sheet(happened.After)
+                SearchDocumentOf(happened.Before),
+                SearchDocumentOf(happened.After)
             ),
             .. Deadlines.Of($"consultation/h:{happened.Id}", happened.Before.NextDue, happened.After.NextDue),
         ];
@@ -230,7 +230,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         };
 
     /// <summary>The search document. It does not depend on the response, so edits of the response do not rewrite it.</summary>
-    private static SearchDocument? Sheet(Consultation of) =>
+    private static SearchDocument? SearchDocumentOf(Consultation of) =>
         of.State == ConsultationState.Unknown || of.IsHiddenFrom(Caller.Public)
             ? null
             : new()

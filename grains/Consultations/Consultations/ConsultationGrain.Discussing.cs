@@ -254,7 +254,7 @@ internal sealed partial class ConsultationGrain
         int comment,
         CancellationToken cancellation
     ) =>
-        await Said(
+        await CommentViewOf(
             await Record(
                 command,
                 it => it.Response.Resolve(command.By, comment, it.NotOpenTo(command.By, Clock.Now())),
@@ -271,7 +271,7 @@ internal sealed partial class ConsultationGrain
         int section,
         CancellationToken cancellation
     ) =>
-        Answer(
+        RecordResponse(
             command,
             it => it.Response.SeeReplaced(command.By, organisation, section),
             AppendExtras.None,
@@ -317,7 +317,7 @@ internal sealed partial class ConsultationGrain
         var (body, stored, refusal) = ResponseTexts.Words(text);
         return refusal is not null
             ? refusal
-            : await Said(
+            : await CommentViewOf(
                 await Record(command, Decide, AppendExtras.None with { Texts = stored }, cancellation),
                 it => it.Response.Comments,
                 cancellation
@@ -345,7 +345,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     ) => outcome.Then(async it => (await discussion.Show(Id, it.State.Response, which(it.State), cancellation))!);
 
-    private Task<Outcome<CommentView>> Said(
+    private Task<Outcome<CommentView>> CommentViewOf(
         Outcome<Versioned<Consultation>> outcome,
         Func<Consultation, int> which,
         CancellationToken cancellation

@@ -25,7 +25,7 @@ internal sealed partial class ConsultationGrain
         var closed = await GrainFactory.ClosedAmong([party], command.By, cancellation);
         var lead = Journal.Durable.State.Response.Lead;
         var successor = (await GrainFactory.Centre(lead).Get(cancellation)).Value?.Closing?.Successor;
-        return await Answer(command, Decide, AppendExtras.None, cancellation);
+        return await RecordResponse(command, Decide, AppendExtras.None, cancellation);
 
         Decision<ConsultationEvent> Decide(Consultation state) =>
             state
@@ -77,7 +77,7 @@ internal sealed partial class ConsultationGrain
     {
         var facts = await Facts([lead], cancellation);
         var closed = await GrainFactory.ClosedAmong([lead], command.By, cancellation);
-        return await Answer(
+        return await RecordResponse(
             command,
             it => it.Response.HandOver(command.By, lead).Unless(facts.Check()).UnlessClosed(closed, _ => closed),
             AppendExtras.None,
@@ -96,11 +96,23 @@ internal sealed partial class ConsultationGrain
         OrganisationId party,
         int count,
         CancellationToken cancellation
-    ) => Answer(command, it => it.Response.SeePartyChanges(command.By, party, count), AppendExtras.None, cancellation);
+    ) =>
+        RecordResponse(
+            command,
+            it => it.Response.SeePartyChanges(command.By, party, count),
+            AppendExtras.None,
+            cancellation
+        );
 
     public Task<Outcome<ResponseView>> ChooseSpeakers(
         Command command,
         ImmutableArray<OrganisationId> speakers,
         CancellationToken cancellation
-    ) => Answer(command, it => it.Response.ChooseSpeakers(command.By, speakers), AppendExtras.None, cancellation);
+    ) =>
+        RecordResponse(
+            command,
+            it => it.Response.ChooseSpeakers(command.By, speakers),
+            AppendExtras.None,
+            cancellation
+        );
 }

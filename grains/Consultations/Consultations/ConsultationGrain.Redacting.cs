@@ -29,7 +29,7 @@ internal sealed partial class ConsultationGrain
 
         var inventory = await textParts.Inventory(cancellation);
         var hashes = inventory.HashesFor(redaction);
-        var outcome = await Answer(
+        var outcome = await RecordResponse(
             command,
             consultation =>
                 consultation

@@ -140,7 +140,12 @@ internal sealed partial class ConsultationGrain
     }
 
     public Task<Outcome<ResponseView>> DiscardFile(Command command, CancellationToken cancellation) =>
-        Answer(command, it => it.Response.DiscardFile(command.By, Clock.Now()), AppendExtras.None, cancellation);
+        RecordResponse(
+            command,
+            it => it.Response.DiscardFile(command.By, Clock.Now()),
+            AppendExtras.None,
+            cancellation
+        );
 
     /// <summary>A restore has deleted a file again that was discarded after the backup.</summary>
     public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)

@@ -40,7 +40,7 @@ internal sealed partial class ConsultationGrain(
         var facts = await Facts([consultation.Owner], cancellation);
         var closed = await GrainFactory.ClosedAmong([consultation.Owner], command.By, cancellation);
         var foreign = await CheckNetwork(consultation.Profile.Network, command.By, cancellation);
-        return await Hearing(
+        return await RecordConsultation(
             command,
             it =>
                 it.Discover(command.By, consultation, facts, Clock.Now())
@@ -64,7 +64,7 @@ internal sealed partial class ConsultationGrain(
     {
         var coordinates = await Coordinates(command.By, cancellation);
         var foreign = await CheckNetwork(change.Network, command.By, cancellation);
-        var outcome = await Hearing(
+        var outcome = await RecordConsultation(
             command,
             it => it.Change(command.By, basedOn, change, Clock.Now(), coordinates).Unless(foreign),
             cancellation
@@ -81,7 +81,7 @@ internal sealed partial class ConsultationGrain(
             command.By,
             cancellation
         );
-        return await Hearing(
+        return await RecordConsultation(
             command,
             it => it.Open(command.By, Clock.Now(), coordinates).UnlessClosed(closed, _ => closed),
             cancellation
@@ -89,25 +89,25 @@ internal sealed partial class ConsultationGrain(
     }
 
     public Task<Outcome<ConsultationView>> Close(Command command, CancellationToken cancellation) =>
-        Hearing(command, it => it.Close(command.By), cancellation);
+        RecordConsultation(command, it => it.Close(command.By), cancellation);
 
     public Task<Outcome<ConsultationView>> SetCancelled(
         Command command,
         bool isCancelled,
         CancellationToken cancellation
-    ) => Hearing(command, it => it.SetCancelled(command.By, isCancelled), cancellation);
+    ) => RecordConsultation(command, it => it.SetCancelled(command.By, isCancelled), cancellation);
 
     public Task<Outcome<ConsultationView>> Decline(
         Command command,
         OrganisationId centre,
         CancellationToken cancellation
-    ) => Hearing(command, it => it.Decline(command.By, centre), cancellation);
+    ) => RecordConsultation(command, it => it.Decline(command.By, centre), cancellation);
 
     public Task<Outcome<ConsultationView>> Reconsider(
         Command command,
         OrganisationId centre,
         CancellationToken cancellation
-    ) => Hearing(command, it => it.Reconsider(command.By, centre), cancellation);
+    ) => RecordConsultation(command, it => it.Reconsider(command.By, centre), cancellation);
 
     public async Task<Outcome<ResponseView>> BeginResponse(
         Command command,
@@ -134,7 +134,7 @@ internal sealed partial class ConsultationGrain(
         var sections = await Task.WhenAll(written.Select(it => findings.In(Id, it.Section!, it.Text!.Body)));
         var closed = await GrainFactory.ClosedAmong([response.Lead, .. response.Centres], command.By, cancellation);
         var foreign = await CheckNetwork(response.Change?.Network, command.By, cancellation);
-        return await Answer(
+        return await RecordResponse(
             command,
             consultation =>
                 consultation
@@ -216,7 +216,7 @@ internal sealed partial class ConsultationGrain(
         int? before,
         CancellationToken cancellation
     ) =>
-        Answer(
+        RecordResponse(
             command,
             it => it.Response.Move(command.By, number, before, it.NotOpenTo(command.By, Clock.Now())),
             AppendExtras.None,
@@ -224,7 +224,7 @@ internal sealed partial class ConsultationGrain(
         );
 
     public Task<Outcome<ResponseView>> DeleteSection(Command command, int number, CancellationToken cancellation) =>
-        Answer(
+        RecordResponse(
             command,
             it => it.Response.Delete(command.By, number, it.NotOpenTo(command.By, Clock.Now())),
             AppendExtras.None,
@@ -270,7 +270,7 @@ internal sealed partial class ConsultationGrain(
         : ConsultationRefusals.NoSectionVersion;
 
     public Task<Outcome<ResponseView>> Freeze(Command command, CancellationToken cancellation) =>
-        Answer(
+        RecordResponse(
             command,
             it => it.Response.Freeze(command.By, it.NotOpenTo(command.By, Clock.Now())),
             AppendExtras.None,
@@ -278,7 +278,7 @@ internal sealed partial class ConsultationGrain(
         );
 
     public Task<Outcome<ResponseView>> BeginSigning(Command command, CancellationToken cancellation) =>
-        Answer(
+        RecordResponse(
             command,
             consultation =>
                 consultation
@@ -299,7 +299,7 @@ internal sealed partial class ConsultationGrain(
         CancellationToken cancellation
     )
     {
-        var outcome = await Answer(
+        var outcome = await RecordResponse(
             command,
             it => it.Response.Advance(command.By, review, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now()),
             AppendExtras.None,
@@ -315,7 +315,7 @@ internal sealed partial class ConsultationGrain(
     }
 
     public Task<Outcome<ResponseView>> EndSigning(Command command, CancellationToken cancellation) =>
-        Answer(
+        RecordResponse(
             command,
             it => it.Response.EndSigning(command.By, it.NotOpenTo(command.By, Clock.Now()), Clock.Now()),
             AppendExtras.None,
@@ -370,7 +370,7 @@ internal sealed partial class ConsultationGrain(
         // An operator can record a signature from before the centre was closed.
         var signs = verdict is { Verdict: Verdict.Sign or Verdict.SignExcept, At: null };
         var closed = await GrainFactory.ClosedAmong(signs ? [centre] : [], command.By, cancellation);
-        return await Answer(
+        return await RecordResponse(
             command,
             consultation =>
                 consultation
@@ -507,7 +507,7 @@ internal sealed partial class ConsultationGrain(
         var (_, stored, refusal) = ResponseTexts.Words(words);
         return refusal is not null
             ? Task.FromResult<Outcome<ResponseView>>(refusal)
-            : Answer(
+            : RecordResponse(
                 command,
                 it => decide(it, stored.FirstOrDefault()?.Hash).Unless(CommandTextFields.ResponseReason.Check(words)),
                 AppendExtras.None with
@@ -518,7 +518,7 @@ internal sealed partial class ConsultationGrain(
             );
     }
 
-    private async Task<Outcome<ConsultationView>> Hearing(
+    private async Task<Outcome<ConsultationView>> RecordConsultation(
         Command command,
         Func<Consultation, Decision<ConsultationEvent>> decide,
         CancellationToken cancellation
@@ -530,7 +530,7 @@ internal sealed partial class ConsultationGrain(
     private async Task<ConsultationView> View(Versioned<Consultation> of, Caller by, CancellationToken cancellation) =>
         views.View(Id, of, by, await Coordinates(by, cancellation));
 
-    private async Task<Outcome<ResponseView>> Answer(
+    private async Task<Outcome<ResponseView>> RecordResponse(
         Command command,
         Func<Consultation, Decision<ConsultationEvent>> decide,
         AppendExtras extras,

@@ -22,7 +22,7 @@ internal sealed class WebhookDefinition : IAggregateDefinition<Webhook, WebhookE
 
     public Webhook With(Webhook state, WebhookEvent change) => state.With(change);
 
-    public string Act(string id, WebhookEvent change) =>
+    public string AuditSentence(string id, WebhookEvent change) =>
         change switch
         {
             WebhookRegistered { Organisation: { } organisation } => $"registered the webhook {id} for {organisation}",

@@ -20,7 +20,7 @@ internal sealed class FileDefinition : IAggregateDefinition<StoredFile, FileEven
 
     public StoredFile With(StoredFile state, FileEvent change) => state.With(change);
 
-    public string Act(string id, FileEvent change) =>
+    public string AuditSentence(string id, FileEvent change) =>
         change switch
         {
             FileStored { Number: 1 } stored => $"stored the file {id} for {stored.Owner}",

@@ -20,7 +20,7 @@ internal sealed class PictureDefinition : IAggregateDefinition<Picture, PictureE
 
     public Picture With(Picture state, PictureEvent change) => state.With(change);
 
-    public string Act(string id, PictureEvent change) =>
+    public string AuditSentence(string id, PictureEvent change) =>
         change switch
         {
             PictureStored stored => $"stored the picture {id} for {stored.Owner}",

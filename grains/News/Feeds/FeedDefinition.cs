@@ -28,7 +28,7 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
 
     public Feed With(Feed state, FeedEvent change) => state.With(change);
 
-    public string Act(string id, FeedEvent change) =>
+    public string AuditSentence(string id, FeedEvent change) =>
         change switch
         {
             EntryJoined joined => $"added the update {joined.Update} to the feed {id}",

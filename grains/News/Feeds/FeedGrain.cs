@@ -62,13 +62,13 @@ internal sealed class FeedGrain(
         CancellationToken cancellation
     ) =>
         await Changed(
-            await pinning.Pin(await Look(command.By, cancellation), command, update, until, cancellation),
+            await pinning.Pin(await PinContextOf(command.By, cancellation), command, update, until, cancellation),
             cancellation
         );
 
     public async Task<Outcome<long>> Unpin(Command command, UpdateId update, CancellationToken cancellation) =>
         await Changed(
-            await pinning.Unpin(await Look(command.By, cancellation), command, update, cancellation),
+            await pinning.Unpin(await PinContextOf(command.By, cancellation), command, update, cancellation),
             cancellation
         );
 
@@ -145,7 +145,7 @@ internal sealed class FeedGrain(
         return version;
     }
 
-    private async Task<PinContext> Look(Caller by, CancellationToken cancellation)
+    private async Task<PinContext> PinContextOf(Caller by, CancellationToken cancellation)
     {
         // Pinning shows no text, so it does not need the permission to read.
         var mayRead = await GrainFactory.FeedQueries.MayRead(

@@ -22,7 +22,7 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
 
     public CentreIntake With(CentreIntake state, IntakeEvent change) => state.With(change);
 
-    public string Act(string id, IntakeEvent change) =>
+    public string AuditSentence(string id, IntakeEvent change) =>
         change switch
         {
             ItemTaken taken => $"imported an item of the source {taken.Source} for {id}, as the update {taken.Update}",

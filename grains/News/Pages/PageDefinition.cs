@@ -26,7 +26,7 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
 
     public EditablePage With(EditablePage state, PageEvent change) => state.With(change);
 
-    public string Act(string id, PageEvent change) =>
+    public string AuditSentence(string id, PageEvent change) =>
         change switch
         {
             PageWritten => $"wrote the page {id}",
@@ -60,7 +60,12 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
                 applied.Change is PageRemoved
             ),
             .. FileRows(applied),
-            .. SearchDocument.Rows($"page/g:{applied.Id}", applied.Id, Sheet(applied.Before), Sheet(applied.After)),
+            .. SearchDocument.Rows(
+                $"page/g:{applied.Id}",
+                applied.Id,
+                SearchDocumentOf(applied.Before),
+                SearchDocumentOf(applied.After)
+            ),
         ];
 
     public static ImmutableArray<Statement> FileRows(AppliedEvent<EditablePage, PageEvent> applied)
@@ -70,7 +75,7 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
         return FileUses.Rows("page", applied.Id, before, after, areEarlierPublic: false);
     }
 
-    private static SearchDocument? Sheet(EditablePage of) =>
+    private static SearchDocument? SearchDocumentOf(EditablePage of) =>
         of.Texts.IsEmpty
             ? null
             : new()

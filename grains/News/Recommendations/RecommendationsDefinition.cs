@@ -25,7 +25,7 @@ internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRec
         RepeatedErasure<ReportRecommendations, RecommendationEvent> erased
     ) => [new RecommendationsRedacted(erased.Hashes)];
 
-    public string Act(string id, RecommendationEvent change) =>
+    public string AuditSentence(string id, RecommendationEvent change) =>
         change switch
         {
             RecommendationsChanged => $"changed the recommendations of the report {id}",

@@ -22,7 +22,7 @@ internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEven
 
     public Source With(Source state, SourceEvent change) => state.With(change);
 
-    public string Act(string id, SourceEvent change) =>
+    public string AuditSentence(string id, SourceEvent change) =>
         change switch
         {
             SourceRegistered registered => $"registered the source {id} for {registered.Centre}",

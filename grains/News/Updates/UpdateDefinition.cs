@@ -44,7 +44,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
 
     public Update With(Update state, UpdateEvent change) => state.With(change);
 
-    public string Act(string id, UpdateEvent change) =>
+    public string AuditSentence(string id, UpdateEvent change) =>
         change switch
         {
             UpdateDrafted { Imported: { } imported } drafted =>
@@ -142,8 +142,8 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             .. SearchDocument.Rows(
                 $"update/u:{happened.Id}",
                 happened.Id,
-                Sheet(happened.Before),
-                Sheet(happened.After)
+                SearchDocumentOf(happened.Before),
+                SearchDocumentOf(happened.After)
             ),
             .. Deadlines.Of($"update/u:{happened.Id}", happened.Before.Due, happened.After.Due),
         ];
@@ -250,7 +250,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
     /// <summary>
     /// The searchable content of a published update. An update for members can be found by members of its networks, and by its owner and co-publishers.
     /// </summary>
-    private static SearchDocument? Sheet(Update of) =>
+    private static SearchDocument? SearchDocumentOf(Update of) =>
         of.State != UpdateState.Published || of.Readable.IsEmpty
             ? null
             : new()

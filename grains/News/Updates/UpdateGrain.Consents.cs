@@ -57,7 +57,7 @@ internal sealed partial class UpdateGrain
     {
         await Journal.Settled(cancellation);
         var now = Journal.Durable.State;
-        return Hidden(await Look(by, cancellation)) is { } hidden ? hidden
+        return Hidden(await ViewerOf(by, cancellation)) is { } hidden ? hidden
             : by.MayReadFor(centre) && now.Unconfirmed.FirstOrDefault(it => it.Centre == centre) is { } accepted
                 ? await history.ChangesSinceText(accepted.Writing, cancellation)
             : ImmutableArray<TextChange>.Empty;

@@ -74,7 +74,7 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var who = await Look(command.By, cancellation);
+        var who = await ViewerOf(command.By, cancellation);
         var outcome = await RecordAndErase(
             command,
             it => decide(it, who).Then(_ => it.CheckErasure(who, revision)),
@@ -157,7 +157,7 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var who = await Look(command.By, cancellation);
+        var who = await ViewerOf(command.By, cancellation);
         var outcome = await RecordAndErase(
             command,
             it => it.CorrectReason(who, reason.Body, reason.Hash),

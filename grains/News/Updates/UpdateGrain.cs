@@ -44,7 +44,7 @@ internal sealed partial class UpdateGrain(
     public async Task<Outcome<UpdateView>> Get(Caller by, CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);
-        var who = await Look(by, cancellation);
+        var who = await ViewerOf(by, cancellation);
         var durable = Journal.Durable;
         return Hidden(who) is { } hidden ? hidden : await history.View(Id, durable, by, cancellation);
     }
@@ -57,7 +57,7 @@ internal sealed partial class UpdateGrain(
     )
     {
         await Journal.Settled(cancellation);
-        if (Hidden(await Look(by, cancellation)) is { } hidden)
+        if (Hidden(await ViewerOf(by, cancellation)) is { } hidden)
         {
             return hidden;
         }
@@ -71,7 +71,7 @@ internal sealed partial class UpdateGrain(
     public async Task<Outcome<UpdateRevision>> Revision(Caller by, int number, CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);
-        if (Hidden(await Look(by, cancellation)) is { } hidden)
+        if (Hidden(await ViewerOf(by, cancellation)) is { } hidden)
         {
             return hidden;
         }
@@ -258,13 +258,13 @@ internal sealed partial class UpdateGrain(
         Journal.Durable.State is { State: UpdateState.Merged } update && !update.Concerns(by);
 
     /// <summary>Looks up the caller's relation to the update, again if the update changed meanwhile, because its audience may have changed.</summary>
-    private async Task<UpdateViewer> Look(Caller by, CancellationToken cancellation)
+    private async Task<UpdateViewer> ViewerOf(Caller by, CancellationToken cancellation)
     {
         active.Use();
         while (true)
         {
             var update = Journal.Durable.State;
-            var who = await lookup.Look(update, by, cancellation);
+            var who = await lookup.ViewerOf(update, by, cancellation);
             if (ReferenceEquals(update, Journal.Durable.State))
             {
                 return who;
@@ -296,7 +296,7 @@ internal sealed partial class UpdateGrain(
         CancellationToken cancellation
     )
     {
-        var who = await Look(command.By, cancellation);
+        var who = await ViewerOf(command.By, cancellation);
         return await View(command, await Record(command, it => decide(it, who), extras, cancellation), cancellation);
     }
 

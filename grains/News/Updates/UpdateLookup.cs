@@ -121,7 +121,7 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
     }
 
     /// <summary>Looks up the caller's membership, if it makes a difference.</summary>
-    public async Task<UpdateViewer> Look(Update update, Caller by, CancellationToken cancellation) =>
+    public async Task<UpdateViewer> ViewerOf(Update update, Caller by, CancellationToken cancellation) =>
         new(
             by,
             update.IsForMembers

@@ -34,7 +34,7 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
 
     public Centre With(Centre state, CentreEvent change) => state.With(change);
 
-    public string Act(string id, CentreEvent change) =>
+    public string AuditSentence(string id, CentreEvent change) =>
         change switch
         {
             CentreCreated => $"created the centre {id}",
@@ -97,12 +97,12 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
             .. SearchDocument.Rows(
                 $"centre/o:{applied.Id}",
                 applied.Id,
-                Sheet(applied.Id, applied.Before),
-                Sheet(applied.Id, applied.After)
+                SearchDocumentOf(applied.Id, applied.Before),
+                SearchDocumentOf(applied.Id, applied.After)
             ),
         ];
 
-    private static SearchDocument? Sheet(string id, Centre of) =>
+    private static SearchDocument? SearchDocumentOf(string id, Centre of) =>
         of is not { Profile: { } profile, Closing: null }
             ? null
             : new()

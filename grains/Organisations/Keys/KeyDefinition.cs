@@ -19,7 +19,7 @@ internal sealed class KeyDefinition : IAggregateDefinition<ApiKey, KeyEvent>
 
     public ApiKey With(ApiKey state, KeyEvent change) => state.With(change);
 
-    public string Act(string id, KeyEvent change) =>
+    public string AuditSentence(string id, KeyEvent change) =>
         change switch
         {
             KeyIssued issued =>

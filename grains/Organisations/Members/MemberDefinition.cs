@@ -26,7 +26,7 @@ internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEven
 
     public Member With(Member state, MemberEvent change) => state.With(change);
 
-    public string Act(string id, MemberEvent change) =>
+    public string AuditSentence(string id, MemberEvent change) =>
         change switch
         {
             MemberCreated => $"created the member organisation {id}",

@@ -19,7 +19,7 @@ internal sealed class MembershipDefinition : IAggregateDefinition<Membership, Me
 
     public Membership With(Membership state, MembershipEvent change) => state.With(change);
 
-    public string Act(string id, MembershipEvent change)
+    public string AuditSentence(string id, MembershipEvent change)
     {
         var (network, member) = Parts(id);
         return change switch

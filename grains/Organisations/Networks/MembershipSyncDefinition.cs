@@ -18,7 +18,7 @@ internal sealed class MembershipSyncDefinition : IAggregateDefinition<Membership
 
     public MembershipSync With(MembershipSync state, SyncEvent change) => state.With(change);
 
-    public string Act(string id, SyncEvent change)
+    public string AuditSentence(string id, SyncEvent change)
     {
         var network = id.Split('/')[0];
         return change switch

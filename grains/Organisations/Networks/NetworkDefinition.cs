@@ -31,7 +31,7 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
 
     public Network With(Network state, NetworkEvent change) => state.With(change);
 
-    public string Act(string id, NetworkEvent change) =>
+    public string AuditSentence(string id, NetworkEvent change) =>
         change switch
         {
             NetworkCreated => $"created the network {id}",
@@ -78,12 +78,12 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
             .. SearchDocument.Rows(
                 $"network/n:{applied.Id}",
                 applied.Id,
-                Sheet(applied.Id, applied.Before),
-                Sheet(applied.Id, applied.After)
+                SearchDocumentOf(applied.Id, applied.Before),
+                SearchDocumentOf(applied.Id, applied.After)
             ),
         ];
 
-    private static SearchDocument? Sheet(string id, Network of) =>
+    private static SearchDocument? SearchDocumentOf(string id, Network of) =>
         of.Profile is not { } profile
             ? null
             : new()

@@ -22,7 +22,7 @@ internal sealed class HelpWordsDefinition : IAggregateDefinition<HelpWordList, H
 
     public HelpWordList With(HelpWordList state, HelpWordsEvent change) => state.With(change);
 
-    public string Act(string id, HelpWordsEvent change) => "wrote the help words";
+    public string AuditSentence(string id, HelpWordsEvent change) => "wrote the help words";
 
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<HelpWordList, HelpWordsEvent> applied) => [];
 

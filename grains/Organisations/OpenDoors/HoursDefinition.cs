@@ -24,7 +24,7 @@ internal sealed class HoursDefinition : IAggregateDefinition<OpeningHours, Hours
 
     public OpeningHours With(OpeningHours state, HoursEvent change) => state.With(change);
 
-    public string Act(string id, HoursEvent change) =>
+    public string AuditSentence(string id, HoursEvent change) =>
         change switch
         {
             HoursWritten => $"wrote the opening hours of {id}",

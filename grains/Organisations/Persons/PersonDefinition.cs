@@ -18,7 +18,7 @@ internal sealed class PersonDefinition : IAggregateDefinition<Person, PersonEven
 
     public Person With(Person state, PersonEvent change) => state.With(change);
 
-    public string Act(string id, PersonEvent change) =>
+    public string AuditSentence(string id, PersonEvent change) =>
         change switch
         {
             PersonRegistered { For: { } organisation } => $"registered the person {id} for {organisation}",

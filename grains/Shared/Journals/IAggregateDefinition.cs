@@ -47,7 +47,7 @@ internal interface IAggregateDefinition<TState, TEvent>
     IEnumerable<TEvent> ErasedAgain(RepeatedErasure<TState, TEvent> erased) => [];
 
     /// <summary>The event as the end of an English sentence, after who did it: past tense, ids only, no full stop.</summary>
-    string Act(string id, TEvent change);
+    string AuditSentence(string id, TEvent change);
 
     /// <summary>The event as authorised users may see it, without data that only helps attackers.</summary>
     TEvent Shown(TEvent change) => change;

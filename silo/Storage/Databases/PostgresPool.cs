@@ -130,7 +130,7 @@ internal sealed class PostgresPool : DbDataSource
             $"""
             SET timezone = 'UTC'; SET random_page_cost = 1.1;
             SET idle_in_transaction_session_timeout = {options.TransactionPatience.TotalMilliseconds:F0};
-            SET lock_timeout = {options.LockPatience.TotalMilliseconds:F0};
+            SET lock_timeout = {options.LockTimeout.TotalMilliseconds:F0};
             SET statement_timeout = {options.StatementPatience.TotalMilliseconds:F0};
             {(options.ReadOnly ? "SET default_transaction_read_only = on;" : "")}
             """

@@ -101,7 +101,7 @@ internal static class SqliteDialect
     private static string Patience(StorageOptions options) =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"PRAGMA busy_timeout = {options.LockPatience.TotalMilliseconds:F0};"
+            $"PRAGMA busy_timeout = {options.LockTimeout.TotalMilliseconds:F0};"
         );
 
     private static string Setting(SqliteConnection connection, string pragma)

@@ -99,7 +99,7 @@ public class Starting
             OpenStorage.Open(
                 database.Options with
                 {
-                    LockPatience = TimeSpan.FromMilliseconds(100),
+                    LockTimeout = TimeSpan.FromMilliseconds(100),
                     StatementPatience = TimeSpan.FromSeconds(1),
                 }
             )

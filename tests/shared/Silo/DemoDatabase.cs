@@ -29,7 +29,7 @@ internal static class DemoDatabase
             )
         )
         {
-            await template.HasToldAll();
+            await template.WaitForEmptyOutbox();
         }
 
         return template;

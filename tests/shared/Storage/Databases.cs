@@ -106,7 +106,7 @@ public static class Databases
         options with
         {
             TransactionPatience = TimeSpan.FromSeconds(60),
-            LockPatience = TimeSpan.FromSeconds(90),
+            LockTimeout = TimeSpan.FromSeconds(90),
             StatementPatience = TimeSpan.FromSeconds(120),
         };
 
@@ -275,7 +275,7 @@ internal sealed class FreshDatabase(DatabaseKind kind, string folder, string? co
     /// Ends when nothing waits to be told. What a process that is killed before leaves untold, the next one tells as it starts: one that is to die of a request
     /// would die of that.
     /// </summary>
-    public async Task HasToldAll()
+    public async Task WaitForEmptyOutbox()
     {
         using CancellationTokenSource patience = new(TimeSpan.FromMinutes(3)); // the courier comes each minute to what could not be told
         await using var database = OpenStorage.Reach(Options);

@@ -122,7 +122,7 @@ public class AStandbyThatIsAway
         {
             Database = new NpgsqlConnectionStringBuilder(postgres.Connection) { CommandTimeout = seconds }.ToString(),
             DataFolder = postgres.Data,
-            LockPatience = TimeSpan.FromSeconds(1),
+            LockTimeout = TimeSpan.FromSeconds(1),
         };
 
     private static Task Leave(PostgresOfItsOwn postgres) => Set(postgres, "SET synchronous_standby_names = 'absent'");

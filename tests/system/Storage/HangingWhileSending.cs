@@ -58,7 +58,7 @@ public class HangingWhileSending
             database.Options with
             {
                 TransactionPatience = TimeSpan.FromSeconds(1),
-                LockPatience = TimeSpan.FromSeconds(2),
+                LockTimeout = TimeSpan.FromSeconds(2),
             }
         );
         await Assert.ThrowsAsync<StorageException>(() => waiting.Write(session => session.Execute([batch[0]])));

@@ -120,7 +120,7 @@ public class WhenTheDatabaseFails
         await using var storage = await Open(
             database.Options with
             {
-                LockPatience = brief,
+                LockTimeout = brief,
                 StatementPatience = TimeSpan.FromSeconds(2),
             }
         );

@@ -13,7 +13,7 @@ namespace NetworkBackend.Web.Desk.Updates;
 /// <summary>The model of a withdrawn update or deleted draft.</summary>
 /// <param name="Update">The update.</param>
 /// <param name="ErasedAt">When a deleted draft is erased; null for a withdrawn update.</param>
-public sealed record RemovedItemModel(UpdateView Update, DateTimeOffset? ErasedAt);
+public sealed record RemovedUpdateModel(UpdateView Update, DateTimeOffset? ErasedAt);
 
 /// <summary>Withdraws updates, deletes drafts, and brings both back.</summary>
 internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
@@ -179,7 +179,7 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
             update.State == UpdateState.Deleted
                 ? (await grains.Update(update.Id).GetDeleted(request.By, cancellation)).Value
                 : null;
-        return await renderer.Desk<RemovedItemPage>(request.At, new RemovedItemModel(update, deleted?.ErasedAt));
+        return await renderer.Desk<RemovedUpdatePage>(request.At, new RemovedUpdateModel(update, deleted?.ErasedAt));
     }
 
     /// <summary>The organisation's own update, also if it is deleted; null if it is another one's, or merged.</summary>

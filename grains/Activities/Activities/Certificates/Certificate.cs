@@ -28,7 +28,7 @@ internal sealed record Certificate(
 
     private Wording Dates => new(Language ?? Facts.Profile.Language);
 
-    public DocumentModel Sheet =>
+    public DocumentModel Document =>
         DocumentModel.Of(
             Dates,
             Wording.Title,

@@ -63,6 +63,6 @@ internal sealed class CertificateIssuer(
 
         var organisers = await grains.NamesOf(state.NamedOrganisers, cancellation);
         Certificate certificate = new(state.Facts!, registration, name, organisers) { Language = who.Language };
-        return await ActivityFiles.Of(certificate.Sheet, format, cancellation);
+        return await ActivityFiles.Of(certificate.Document, format, cancellation);
     }
 }

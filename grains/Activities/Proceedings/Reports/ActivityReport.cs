@@ -36,7 +36,7 @@ internal sealed record ActivityReport(
 
     private Wording Dates => new(Activity.Profile.Language);
 
-    public DocumentModel Sheet =>
+    public DocumentModel Document =>
         DocumentModel.Of(
             Dates,
             Activity.Profile.Title,

@@ -52,7 +52,7 @@ internal sealed class ActivityReports(IGrainFactory grains, PartHistory history)
                 cancellation
             )
         );
-        return await ActivityFiles.Of(report.Sheet, format, cancellation);
+        return await ActivityFiles.Of(report.Document, format, cancellation);
     }
 
     private static WrittenPart Written(Part part, StoredText? text) => new(part.Titled(text?.Title), text?.Body ?? "");

@@ -150,7 +150,7 @@ public class ReportingOnAnActivity
         );
         Assert.Contains(
             $"## {word}\n",
-            Encoding.UTF8.GetString(ExportFile.Of(report.Sheet, ExportFormat.Markdown)),
+            Encoding.UTF8.GetString(ExportFile.Of(report.Document, ExportFormat.Markdown)),
             StringComparison.Ordinal
         );
     }
@@ -174,12 +174,12 @@ public class ReportingOnAnActivity
             [Sagatun],
             ImmutableDictionary<OrganisationId, string>.Empty.Add(Sagatun, "<img src=x>")
         );
-        var html = Encoding.UTF8.GetString(ExportFile.Of(report.Sheet, ExportFormat.Html));
+        var html = Encoding.UTF8.GetString(ExportFile.Of(report.Document, ExportFormat.Html));
         Assert.DoesNotContain("<script", html, StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain("<img", html, StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain("<i>", html, StringComparison.OrdinalIgnoreCase);
         Assert.Contains("2 som deltok", html, StringComparison.Ordinal);
-        Assert.NotEmpty(ExportFile.Of(report.Sheet, ExportFormat.Docx));
+        Assert.NotEmpty(ExportFile.Of(report.Document, ExportFormat.Docx));
     }
 
     private static Activity Held(Activity activity) => activity.Held();

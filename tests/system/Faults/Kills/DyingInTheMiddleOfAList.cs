@@ -31,7 +31,7 @@ public class DyingInTheMiddleOfAList
         await using (var first = await Server.On(database))
         {
             leader = await Prepare(first);
-            await database.HasToldAll();
+            await database.WaitForEmptyOutbox();
         }
 
         var list = new

@@ -46,7 +46,7 @@ public class DyingInTheMiddleOfASubmission
         await using (var first = await Server.On(database))
         {
             there = await Ready(first);
-            await database.HasToldAll();
+            await database.WaitForEmptyOutbox();
         }
 
         await using (

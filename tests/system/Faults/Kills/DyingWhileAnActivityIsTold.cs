@@ -37,13 +37,13 @@ public class DyingWhileAnActivityIsTold
         await using (var first = await Server.On(database))
         {
             there = await Arranged(first);
-            await database.HasToldAll();
+            await database.WaitForEmptyOutbox();
         }
 
         await Dies(database, $"{place}:kill:1", there.Key, $"{there.Address}/confirm", null);
         await using (var between = await Server.On(database))
         {
-            await database.HasToldAll();
+            await database.WaitForEmptyOutbox();
             Assert.Equal([1, 1, 1, 1], await Revisions(between));
         }
 
@@ -55,7 +55,7 @@ public class DyingWhileAnActivityIsTold
             new { to = "cancelled", reason = "Ingen penger" }
         );
         await using var last = await Server.On(database);
-        await database.HasToldAll();
+        await database.WaitForEmptyOutbox();
         Assert.Equal([2, 2, 2, 2], await Revisions(last));
         Assert.Contains(
             "Avlyst: Fagdag",

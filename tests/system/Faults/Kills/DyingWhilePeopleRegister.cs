@@ -37,7 +37,7 @@ public class DyingWhilePeopleRegister
         await using (var first = await Server.On(database))
         {
             there = await Prepare(first, seats: 1, people: 2);
-            await database.HasToldAll();
+            await database.WaitForEmptyOutbox();
         }
 
         await Kill(database, place, there.People[0], by =>
@@ -89,7 +89,7 @@ public class DyingWhilePeopleRegister
             [
                 .. await Task.WhenAll(there.People.Select((key, i) => Registered(first, there, key, $"register-{i}"))),
             ];
-            await database.HasToldAll();
+            await database.WaitForEmptyOutbox();
         }
 
         await Kill(database, place, there.Editor, by => Post(by, $"{there.Address}/shape", digital, "shape-1"));

@@ -15,7 +15,7 @@ public class TickingOffWithALink
         var attended = come.TickOff(come.Door!, Id(1), isHere: true, Starts);
         Assert.Equal(
             "recorded the attendance of reg-00000001 at the activity act-1, with the link for the door that per-00000009 made",
-            new ActivityDefinition().Act("act-1", attended.Events.Single())
+            new ActivityDefinition().AuditSentence("act-1", attended.Events.Single())
         );
         Assert.Equal(RegistrationState.Attended, come.After(attended).Of(1).State);
         Assert.Equal(

@@ -81,7 +81,9 @@ public class SayingWhatWasDone
     /// <summary>The look-out itself: an event that nobody has words for fails.</summary>
     [Fact]
     public void would_be_noticed_if_one_were_missing() =>
-        Assert.Throws<InvalidOperationException>(() => new UpdateDefinition().Act("upd-aaaaaaaa", new Unheard()));
+        Assert.Throws<InvalidOperationException>(() =>
+            new UpdateDefinition().AuditSentence("upd-aaaaaaaa", new Unheard())
+        );
 
     private static (string Sentence, string Data) Show(string type, string? payload = null, string id = "a/b")
     {

@@ -43,7 +43,7 @@ internal sealed class SeatsConcept(int form = 1) : IAggregateDefinition<Seats, S
 
     public ImmutableArray<Statement> Rows(AppliedEvent<Seats, SeatEvent> happened) => [];
 
-    public string Act(string id, SeatEvent change) => "took a seat";
+    public string AuditSentence(string id, SeatEvent change) => "took a seat";
 
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<Seats, SeatEvent> happened) => [];
 

@@ -147,11 +147,11 @@ public class WritingACertificate
             Organisers = [name, name],
             Facts = facts with { Profile = Profile with { Title = name, Place = name } },
         };
-        var page = PageRules.Check(Encoding.UTF8.GetString(ExportFile.Of(certificate.Sheet, ExportFormat.Html)));
+        var page = PageRules.Check(Encoding.UTF8.GetString(ExportFile.Of(certificate.Document, ExportFormat.Html)));
         Assert.Single(page.QuerySelectorAll("h1"));
         Assert.Empty(page.QuerySelectorAll("script, a, em, nav"));
         Assert.Single(Text(certificate).Split('\n'), it => it.StartsWith('#'));
-        using ZipArchive document = new(new MemoryStream(ExportFile.Of(certificate.Sheet, ExportFormat.Docx)));
+        using ZipArchive document = new(new MemoryStream(ExportFile.Of(certificate.Document, ExportFormat.Docx)));
         Assert.NotNull(document.GetEntry("word/document.xml"));
     }
 
@@ -159,10 +159,10 @@ public class WritingACertificate
     public void is_the_same_bytes_as_long_as_it_says_the_same(string name)
     {
         var format = Enum.Parse<ExportFormat>(name);
-        Assert.Equal(ExportFile.Of(alone.Sheet, format), ExportFile.Of((alone with { }).Sheet, format));
+        Assert.Equal(ExportFile.Of(alone.Document, format), ExportFile.Of((alone with { }).Document, format));
         Assert.NotEqual(
-            ExportFile.Of(alone.Sheet, format),
-            ExportFile.Of((alone with { Person = "Ola" }).Sheet, format)
+            ExportFile.Of(alone.Document, format),
+            ExportFile.Of((alone with { Person = "Ola" }).Document, format)
         );
     }
 
@@ -170,5 +170,5 @@ public class WritingACertificate
         new(Starts.AddHours(from), Starts.AddHours(to), "Økt", null, null, []);
 
     private static string Text(Certificate certificate) =>
-        Encoding.UTF8.GetString(ExportFile.Of(certificate.Sheet, ExportFormat.Markdown));
+        Encoding.UTF8.GetString(ExportFile.Of(certificate.Document, ExportFormat.Markdown));
 }

@@ -59,7 +59,8 @@ public sealed record ConsultationFormModel(
 }
 
 /// <summary>The list of consultations, and the form that adds or edits one.</summary>
-internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
+internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor)
+    : IDeskSection
 {
     private const int SearchedAtOnce = 8;
 

@@ -41,7 +41,7 @@ public sealed record UpdateGroup(UpdateStatus? Status, ImmutableArray<StaffUpdat
 }
 
 /// <summary>Lists and finds updates.</summary>
-internal sealed class ItemPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
+internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
     private const int PageSize = 20;
 
@@ -80,14 +80,17 @@ internal sealed class ItemPages(IGrainFactory grains, PageRenderer renderer) : I
             : null;
         if (SourceId.TryParse(request.Query["kilde"].ToString(), provider: null, out var source))
         {
-            return await renderer.Desk<ItemsPage>(request.At, await OfSource(request, source, before, cancellation));
+            return await renderer.Desk<OwnUpdatesPage>(
+                request.At,
+                await OfSource(request, source, before, cancellation)
+            );
         }
 
         var chosen = Statuses
             .Where(status => status.Key == request.Query["vis"])
             .Select(status => (UpdateStatus?)status.Status)
             .FirstOrDefault();
-        return await renderer.Desk<ItemsPage>(
+        return await renderer.Desk<OwnUpdatesPage>(
             request.At,
             sought.Length > 0 ? await Found(request, sought, before, cancellation)
                 : chosen is not null || before is not null

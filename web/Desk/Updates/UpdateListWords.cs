@@ -4,7 +4,7 @@ using NetworkBackend.Web.Desk.Words;
 namespace NetworkBackend.Web.Desk.Updates;
 
 /// <summary>The texts of the list of updates.</summary>
-internal static class ItemListWords
+internal static class UpdateListWords
 {
     extension(DeskWords words)
     {

@@ -8,7 +8,7 @@ using NetworkBackend.Web.Desk.Words;
 namespace NetworkBackend.Web.Desk.Updates;
 
 /// <summary>The help about news.</summary>
-internal static class ItemHelp
+internal static class UpdateHelp
 {
     extension(DeskWords words)
     {

@@ -3,7 +3,7 @@ using NetworkBackend.Web.Desk.Words;
 namespace NetworkBackend.Web.Desk.Responses;
 
 /// <summary>The texts about the consultations that can be answered.</summary>
-internal static class HearingWords
+internal static class ConsultationListWords
 {
     extension(DeskWords words)
     {
