@@ -79,7 +79,9 @@ internal static class Gateway
         // This category makes the framework create an activity and a logging scope for each request. Neither adds information, and tracing creates activities
         // without it, too.
         services.Configure<LoggerFilterOptions>(logging =>
-            logging.Rules.Add(new(null, "Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None, null))
+            logging.Rules.Add(
+                new(providerName: null, "Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None, filter: null)
+            )
         );
         services.Configure<RouteHandlerOptions>(routes => routes.ThrowOnBadRequest = false);
         services.ConfigureHttpJsonOptions(json => Json.Apply(json.SerializerOptions));

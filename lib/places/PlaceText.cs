@@ -14,7 +14,7 @@ internal sealed class PlaceText
 
     private readonly List<PlaceToken> tokens;
     private readonly List<PlacePhrase> phrases = [];
-    private PlacePhrase current = new(PhraseStart.Part, null, []);
+    private PlacePhrase current = new(PhraseStart.Part, Postcode: null, Terms: []);
 
     private PlaceText(string text) => tokens = PlaceSpelling.Tokens(text);
 
@@ -176,8 +176,8 @@ internal sealed class PlaceText
             isEmpty && current.Start == PhraseStart.Street && start != PhraseStart.Preposition
                 ? PhraseStart.Street
                 : start,
-            null,
-            []
+            Postcode: null,
+            Terms: []
         );
     }
 }

@@ -20,7 +20,13 @@ internal sealed class RestoreTarget
     /// <exception cref="StartRefusedException">It contains other files or other secrets, or there is no journal key.</exception>
     public RestoreTarget(string folder, string backup, Secrets given, bool isKeyLost)
     {
-        (_folder, _backup, _given, _copied, _isKeyLost) = (folder, backup, given, new(backup, null, null), isKeyLost);
+        (_folder, _backup, _given, _copied, _isKeyLost) = (
+            folder,
+            backup,
+            given,
+            new(backup, journalKey: null, keysSecret: null),
+            isKeyLost
+        );
         var strange = Directory.Exists(folder)
             ? Directory
                 .GetFileSystemEntries(folder)

@@ -84,15 +84,21 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         {
             ShapeChange change = new(
                 activity.Format == ActivityFormat.Digital ? ActivityShape.Digital : ActivityShape.Physical,
-                null,
-                null,
-                null,
-                null,
+                Physical: null,
+                Digital: null,
+                Starts: null,
+                Ends: null,
                 Unanswered.Keep,
                 why
             );
             DemoSteps.Check(
-                await grain.Reshape(DemoSteps.CommandFor("reshape", activity.Id), null, change, false, cancellation)
+                await grain.Reshape(
+                    DemoSteps.CommandFor("reshape", activity.Id),
+                    basedOn: null,
+                    change,
+                    isDryRun: false,
+                    cancellation
+                )
             );
         }
 
@@ -227,7 +233,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
     {
         if (activity.DaysAhead is not { } days)
         {
-            return new(null, null, activity.Period);
+            return new(Starts: null, Ends: null, activity.Period);
         }
 
         var day = DemoDates.WorkingDay(clock.GetUtcNow(), days);

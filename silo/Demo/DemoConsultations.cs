@@ -19,7 +19,14 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
         DemoSteps.Check(
             await grain.Submit(
                 DemoSteps.CommandFor("submit", hearing.Id),
-                new(ResponseFormat.Docx, hearing.Channel ?? hearing.Issuer, null, null, null, hearing.Deadline),
+                new(
+                    ResponseFormat.Docx,
+                    hearing.Channel ?? hearing.Issuer,
+                    Receipt: null,
+                    Reference: null,
+                    PublishedUrl: null,
+                    hearing.Deadline
+                ),
                 cancellation
             )
         );
@@ -82,8 +89,8 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
         DemoSteps.Check(signing);
         GivenVerdict verdict = new(
             Verdict.Sign,
-            [],
-            null,
+            Except: [],
+            Text: null,
             [.. signing.Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash))],
             hearing.Deadline
         );

@@ -21,8 +21,8 @@ internal sealed class DemoOfferings(IGrainFactory grains)
             demo.TextsOf(offering.Centre, new("nb", offering.Title, offering.Text), offering.English),
             [.. offering.Topics ?? []],
             [.. offering.ForWhom ?? []],
-            [],
-            null,
+            Languages: [],
+            Price: null,
             WeeklyTimes.None with
             {
                 Times =

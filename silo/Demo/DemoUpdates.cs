@@ -78,7 +78,7 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
         DemoSteps.Check(
             await grain.Write(
                 DemoSteps.CommandFor("recommend", report.Value),
-                [.. all.Select(it => new WrittenRecommendation(null, it.Text, null, it.Service))],
+                [.. all.Select(it => new WrittenRecommendation(Number: null, it.Text, Service: null, it.Service))],
                 cancellation
             )
         );

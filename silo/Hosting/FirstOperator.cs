@@ -51,11 +51,11 @@ internal sealed class FirstOperator(
                 command,
                 new(
                     id == First ? "First operator" : "Operator, issued by a start",
-                    null,
+                    Organisation: null,
                     Role.Operator,
-                    null,
-                    [],
-                    null
+                    Person: null,
+                    Scopes: [],
+                    Expires: null
                 ),
                 cancellation
             );
@@ -71,7 +71,14 @@ internal sealed class FirstOperator(
     public async Task<string> Link(CancellationToken cancellation)
     {
         KeyId id = new($"key-link{RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 20)}");
-        KeyRequest request = new("Sign-in link of a start", null, Role.Operator, null, [], clock.GetUtcNow().AddDays(1))
+        KeyRequest request = new(
+            "Sign-in link of a start",
+            Organisation: null,
+            Role.Operator,
+            Person: null,
+            Scopes: [],
+            clock.GetUtcNow().AddDays(1)
+        )
         {
             Purpose = KeyPurpose.SignInLink,
         };

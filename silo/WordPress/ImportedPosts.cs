@@ -89,7 +89,7 @@ internal sealed class ImportedPosts(
                 ? gallery
                 : [.. (update?.View.Content.Pictures ?? []).ExceptBy(wrong, picture => picture.Id)];
         var body = gallery.Count == 0 ? text.Clean.WithDescriptions(text.Title) : text.Without(figures);
-        var content = new UpdateContent([new(text.Language, text.Title, body)], [], tags, [])
+        var content = new UpdateContent([new(text.Language, text.Title, body)], Topics: [], tags, Networks: [])
         {
             Files = files,
         }.WithPictures(gallery);

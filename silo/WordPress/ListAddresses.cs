@@ -58,16 +58,16 @@ internal static class ListAddresses
             yield return (
                 $"{site.Folder}/{day:yyyy'/'MM}",
                 News(site.Owner, null, $"maned={day:yyyy-MM}"),
-                News(null, null, $"maned={day:yyyy-MM}")
+                News(centre: null, tag: null, $"maned={day:yyyy-MM}")
             );
             yield return (
                 $"{site.Folder}/{day:yyyy}",
                 News(site.Owner, null, $"ar={day:yyyy}"),
-                News(null, null, $"ar={day:yyyy}")
+                News(centre: null, tag: null, $"ar={day:yyyy}")
             );
         }
 
-        yield return ($"{site.Folder}/author", News(site.Owner, null), News(null, null));
+        yield return ($"{site.Folder}/author", News(site.Owner, null), News(centre: null, tag: null));
         foreach (var feed in new[] { "/feed", "/comments/feed" })
         {
             yield return ($"{site.Folder}{feed}", Feed(site.Owner), Feed(null));

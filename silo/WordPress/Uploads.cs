@@ -191,15 +191,15 @@ internal sealed partial class Uploads
                 address,
                 "",
                 0,
-                null,
+                Published: null,
                 "",
                 "",
-                [],
-                false,
+                Terms: [],
+                HasPassword: false,
                 0,
-                null,
-                new(address, null, null),
-                []
+                LeadPicture: null,
+                new(address, Path: null, Alt: null),
+                Fields: []
             );
     }
 

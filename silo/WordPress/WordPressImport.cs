@@ -158,7 +158,14 @@ internal sealed class WordPressImport(
 
     private async Task<ImportedSite> Read(WordPressSite of, CancellationToken cancellation)
     {
-        var centres = await grains.CentreQueries.List(null, null, false, null, MostCentres, cancellation);
+        var centres = await grains.CentreQueries.List(
+            kind: null,
+            region: null,
+            closed: false,
+            after: null,
+            MostCentres,
+            cancellation
+        );
         if (of.Owner is not null && centres.All(it => it.Id.Value != of.Owner))
         {
             throw new SiloRefusedException(

@@ -78,7 +78,7 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
                 (last, most) =>
                     grains.ActivityQueries.List(
                         Caller.Public,
-                        new(null, null, null, null, null, null),
+                        new(Centre: null, Network: null, Kind: null, State: null, From: null, To: null),
                         last is null ? null : new(last.Dated, last.Id),
                         most,
                         cancellation

@@ -70,8 +70,8 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
                 (last, most) =>
                     grains.ConsultationQueries.List(
                         Caller.Public,
-                        null,
-                        null,
+                        state: null,
+                        centre: null,
                         last is null ? null : new(last.Deadline, last.Id),
                         most,
                         cancellation
@@ -85,8 +85,8 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
         var before = query.BeforeConsultation is { } place ? new ConsultationCursor(place.Deadline, place.Id) : null;
         var found = await grains.ConsultationQueries.List(
             Caller.Public,
-            null,
-            null,
+            state: null,
+            centre: null,
             before,
             PageSize + 1,
             cancellation
@@ -107,7 +107,14 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
         CancellationToken cancellation
     )
     {
-        var found = await grains.ConsultationQueries.List(Caller.Public, null, null, null, PageSize, cancellation);
+        var found = await grains.ConsultationQueries.List(
+            Caller.Public,
+            state: null,
+            centre: null,
+            before: null,
+            PageSize,
+            cancellation
+        );
         return await Signed(
             grains,
             [

@@ -38,14 +38,14 @@ internal sealed class MaterialPages(IGrainFactory grains, PageRenderer renderer)
     private async Task<Outcome<SitePage>> List(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
         UpdateFilter filter = new(
-            null,
+            Owner: null,
             query.Centre,
             query.Network,
             query.Topic,
-            null,
+            Tag: null,
             UpdateState.Published,
-            null,
-            null
+            From: null,
+            To: null
         )
         {
             IsMaterial = true,

@@ -68,7 +68,11 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
         if (query.Words is not { } words || !words.Any(char.IsLetterOrDigit))
         {
             var street = await ToVisit(at, cancellation);
-            ShownResults nothing = new(query.Words, [], null, []) { Help = Numbers(at.Words.Language), Doors = street };
+            ShownResults nothing = new(query.Words, Found: [], More: null, Suggestions: [])
+            {
+                Help = Numbers(at.Words.Language),
+                Doors = street,
+            };
             return (await renderer.Render<SearchPage>(at, nothing)).RightUntilChange(street.AsSpan());
         }
 

@@ -438,8 +438,8 @@ internal sealed record RegistrationResult(
                 RegistrationResponse.StatusOf(outcome.Value),
                 externalId,
                 RegistrationResponse.From(outcome.Value, activity),
-                null,
-                null
+                Code: null,
+                Detail: null
             )
             : Of(externalId, outcome.Refusal.ToProblem()) with
             {

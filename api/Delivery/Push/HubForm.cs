@@ -80,7 +80,8 @@ internal sealed record HubForm(string Topic, string Callback, bool Subscribes, T
             );
     }
 
-    private static HubForm Refused(Problem problem) => new("", "", false, null, null) { Problem = problem };
+    private static HubForm Refused(Problem problem) =>
+        new("", "", Subscribes: false, Lease: null, Secret: null) { Problem = problem };
 
     /// <summary>The value of a field. Empty and repeated fields count as missing.</summary>
     private static string? One(Dictionary<string, StringValues> form, string name) =>

@@ -28,8 +28,8 @@ internal readonly record struct Precondition(long? Expected, bool MustExist, Pro
         return (match.Count, noneMatch.Count) switch
         {
             (0, 0) => new(
-                null,
-                false,
+                Expected: null,
+                MustExist: false,
                 rule switch
                 {
                     PreconditionRule.Match => GatewayProblems.PreconditionRequired,
@@ -37,10 +37,14 @@ internal readonly record struct Precondition(long? Expected, bool MustExist, Pro
                     _ => null,
                 }
             ),
-            (0, 1) when rule == PreconditionRule.MatchOrCreate && noneMatch[0]?.Trim() == "*" => new(0, false, null),
-            (1, 0) when match[0]?.Trim() == "*" => new(null, true, null),
-            (> 0, 0) when EntityTag.VersionAmong(match) is { } version => new(version, false, null),
-            _ => new(null, false, GatewayProblems.PreconditionInvalid),
+            (0, 1) when rule == PreconditionRule.MatchOrCreate && noneMatch[0]?.Trim() == "*" => new(
+                0,
+                MustExist: false,
+                Problem: null
+            ),
+            (1, 0) when match[0]?.Trim() == "*" => new(Expected: null, MustExist: true, Problem: null),
+            (> 0, 0) when EntityTag.VersionAmong(match) is { } version => new(version, MustExist: false, Problem: null),
+            _ => new(Expected: null, MustExist: false, GatewayProblems.PreconditionInvalid),
         };
     }
 }

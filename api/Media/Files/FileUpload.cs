@@ -150,5 +150,5 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
         return errors.Count == 0 ? null : GatewayProblems.Query.With(errors);
     }
 
-    private static FileUpload Refused(Problem problem) => new(null, null, problem);
+    private static FileUpload Refused(Problem problem) => new(Command: null, Draft: null, problem);
 }

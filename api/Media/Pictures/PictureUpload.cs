@@ -163,5 +163,5 @@ internal sealed record PictureUpload(
         request.ContentType?.Split(';')[0].Trim() is { } type
         && mediaTypes.Contains(type, StringComparer.OrdinalIgnoreCase);
 
-    private static PictureUpload Refused(Problem problem) => new(null, default, new(""), [], problem);
+    private static PictureUpload Refused(Problem problem) => new(Command: null, default, new(""), Files: [], problem);
 }

@@ -56,7 +56,7 @@ internal sealed class StreamEndpoints : IEndpoints
         IGrainFactory grains,
         TimeProvider clock,
         IHostApplicationLifetime lifetime
-    ) => new(new(null, null, filter.From, filter.Types), tails, readers, grains, clock, lifetime);
+    ) => new(new(Feed: null, Language: null, filter.From, filter.Types), tails, readers, grains, clock, lifetime);
 
     private static Task<IResult> FollowJoint(FeedStreamFilter filter, HttpContext http) =>
         Follow(FeedId.Joint.Value, filter, http);

@@ -146,7 +146,10 @@ internal sealed class UpdateEndpoints : IEndpoints
             ? [.. found.Value.Content.Texts.Select(it => it.Language == language ? text : it)]
             : [.. found.Value.Content.Texts, text];
         var command = write.Command with { Expected = write.Command.Expected ?? found.Value.Version };
-        UpdateChange change = new(texts, null, null, null, null) { Kind = UpdatePatch.KindOf(write.Body.NewContent) };
+        UpdateChange change = new(texts, Topics: null, Tags: null, Networks: null, Invite: null)
+        {
+            Kind = UpdatePatch.KindOf(write.Body.NewContent),
+        };
         return Changed(await grains.Update(id).Revise(command, change, cancellation));
     }
 

@@ -13,7 +13,7 @@ public static class PrivateLink
 {
     /// <summary>Returns the caller that a code authenticates.</summary>
     /// <param name="code">The code from the link.</param>
-    public static Caller Of(string code) => new(PersonOf(code), null, Role.None, [], null);
+    public static Caller Of(string code) => new(PersonOf(code), Organisation: null, Role.None, Scopes: [], Key: null);
 
     /// <summary>Returns the person id that is derived from a code.</summary>
     public static PersonId PersonOf(string code) =>

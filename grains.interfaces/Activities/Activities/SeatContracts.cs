@@ -19,7 +19,7 @@ public sealed partial record SeatShare(OrganisationId Centre, int Seats);
 public sealed partial record PoolPlan(int? Capacity, ImmutableArray<SeatShare> Shares)
 {
     /// <summary>Unlimited seats, none reserved.</summary>
-    public static PoolPlan Unlimited { get; } = new(null, []);
+    public static PoolPlan Unlimited { get; } = new(Capacity: null, Shares: []);
 }
 
 /// <summary>The seats of an activity: one pool for each attendance mode that it has.</summary>

@@ -175,7 +175,8 @@ public sealed partial record ConsultationChange(
     public Moment? NotesDue { get; init; }
 
     /// <summary>Changes nothing.</summary>
-    public static ConsultationChange None { get; } = new(null, null, null, null, null, null, null);
+    public static ConsultationChange None { get; } =
+        new(Title: null, Issuer: null, Reference: null, Deadline: null, Documents: null, Questions: null, Rule: null);
 }
 
 /// <summary>A consultation, as returned to callers.</summary>

@@ -199,5 +199,5 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
     }
 
     private static ReceivedFile Refused(string name, FileFault fault) =>
-        new(name, null, 0, "", null, FileText.None, fault);
+        new(name, Kind: null, 0, "", Parts: null, FileText.None, fault);
 }

@@ -13,7 +13,7 @@ public sealed partial record SourceLabels(
 )
 {
     /// <summary>No labels.</summary>
-    public static SourceLabels None { get; } = new([], [], []);
+    public static SourceLabels None { get; } = new(Topics: [], Tags: [], Networks: []);
 
     /// <summary>These labels, followed by the others.</summary>
     public SourceLabels Union(SourceLabels other) =>

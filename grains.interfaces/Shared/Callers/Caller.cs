@@ -51,10 +51,10 @@ public sealed partial record Caller(
     public static ImmutableArray<string> NoPermissions { get; } = ["none"];
 
     /// <summary>The anonymous public.</summary>
-    public static Caller Public { get; } = new(null, null, Role.None, [], null);
+    public static Caller Public { get; } = new(Person: null, Organisation: null, Role.None, Scopes: [], Key: null);
 
     /// <summary>The installation itself, with an operator's permissions.</summary>
-    public static Caller System { get; } = new(null, null, Role.Operator, [], null);
+    public static Caller System { get; } = new(Person: null, Organisation: null, Role.Operator, Scopes: [], Key: null);
 
     /// <summary>The key from which this one descends by rotation, and whose idempotency keys it shares; null for none.</summary>
     [Id(0)]

@@ -17,7 +17,7 @@ public sealed partial record Outcome<T>(T? Value, Refusal? Refusal, long Positio
     public bool Succeeded => Refusal is null;
 
     /// <summary>Wraps a value without recorded events.</summary>
-    public static implicit operator Outcome<T>(T value) => new(value, null, 0, false);
+    public static implicit operator Outcome<T>(T value) => new(value, Refusal: null, 0, Replayed: false);
 
     /// <summary>Wraps a refusal.</summary>
     public static implicit operator Outcome<T>(Refusal refusal) => new(default, refusal, 0, false);

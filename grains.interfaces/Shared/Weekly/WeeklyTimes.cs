@@ -133,7 +133,7 @@ public sealed partial record WeeklyTimes(
 )
 {
     /// <summary>No times.</summary>
-    public static WeeklyTimes None { get; } = new([], []);
+    public static WeeklyTimes None { get; } = new(Times: [], Exceptions: []);
 
     /// <summary>Adds an exception. It replaces one for the same days.</summary>
     public WeeklyTimes With(WeeklyException exception) =>

@@ -315,7 +315,7 @@ internal sealed record ActivityContext(
     bool HasNetwork
 )
 {
-    public static ActivityContext Nothing { get; } = new([], [], true);
+    public static ActivityContext Nothing { get; } = new(NotCentres: [], NotOrganisations: [], HasNetwork: true);
 
     /// <summary>True if the owner of a new activity is a member organisation.</summary>
     public bool IsOfMember { get; init; }

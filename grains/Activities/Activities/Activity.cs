@@ -152,7 +152,7 @@ internal sealed partial record Activity
     public bool IsListed => IsPublic && Facts is not { IsUnlisted: true };
 
     [JsonIgnore]
-    public PlannedTime Times => Facts?.Times ?? new(null, null, null);
+    public PlannedTime Times => Facts?.Times ?? new(Starts: null, Ends: null, Period: null);
 
     /// <summary>Its days. Only an activity that exists has any.</summary>
     [JsonIgnore]

@@ -15,7 +15,7 @@ internal static class ActivityDraft
         ActivityProfile profile,
         ActivityTime time,
         ImmutableArray<ProgrammeSession> programme
-    ) => FactsOf(profile, time, null, programme, []);
+    ) => FactsOf(profile, time, was: null, programme, had: []);
 
     /// <summary>Like the other overload; fields that are null keep their value.</summary>
     public static (ActivityFacts? Facts, Refusal? Refusal) FactsOf(
@@ -44,7 +44,7 @@ internal static class ActivityDraft
         }
 
         return time is not { Starts: null, Ends: null, Period: { } period } ? (null, ActivityRefusals.NoTime)
-            : Period.TryParse(period, out _) ? (new(null, null, period), null)
+            : Period.TryParse(period, out _) ? (new(Starts: null, Ends: null, period), null)
             : (null, ActivityRefusals.NotAPeriod);
     }
 

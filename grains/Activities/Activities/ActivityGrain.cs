@@ -286,7 +286,7 @@ internal sealed partial class ActivityGrain(
         await Record(
             command,
             it => it.Due(now) is var due && RegistrantErasure.Of(due).IsSameAs(erased) ? due : Decision.AlreadySo,
-            new([], [.. erased.Statements(Id), .. messages], true),
+            new(Texts: [], [.. erased.Statements(Id), .. messages], RememberNothing: true),
             cancellation
         );
     }

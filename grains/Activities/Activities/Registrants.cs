@@ -113,7 +113,10 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         who is { IsMerged: true, Sent: { } sent, Details: { } details }
             ? who with
             {
-                Details = sent.Without(details, Sent(new(default, 1, null, null, null, details))),
+                Details = sent.Without(
+                    details,
+                    Sent(new(default, 1, ShareOf: null, Organisation: null, Person: null, details))
+                ),
                 Organisation = null,
             }
             : who;
@@ -320,7 +323,13 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
                     row =>
                         (
                             Id: new RegistrationId(row.Text("registration")),
-                            Details: new RegistrantDetails(row.Text("name"), row.TextOrNull("email"), null, null, null)
+                            Details: new RegistrantDetails(
+                                row.Text("name"),
+                                row.TextOrNull("email"),
+                                Phone: null,
+                                Note: null,
+                                ExternalId: null
+                            )
                         ),
                     cancellation
                 );

@@ -141,7 +141,7 @@ internal sealed class AgendaQueries(
     {
         if (!by.MayReadFor(centre))
         {
-            return new([], []);
+            return new(Activities: [], Offerings: []);
         }
 
         var now = clock.GetUtcNow();

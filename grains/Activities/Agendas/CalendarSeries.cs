@@ -26,7 +26,7 @@ internal static class CalendarSeries
         var state = offering.IsInDoubt(today) || view.IsHouseDeclined ? OccurrenceState.RingFirst : OccurrenceState.On;
         if (view.State != OfferingState.Published)
         {
-            return new(view, state, [], [], view.Changed);
+            return new(view, state, Series: [], Others: [], view.Changed);
         }
 
         PlacedActivity[] standIns = [.. activities.Where(it => it.IsStandIn && it.Offering!.Id == view.Id)];

@@ -31,7 +31,7 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
     /// <summary>The step with which a restore repeats a no.</summary>
     public const string Step = "mention-declined";
 
-    public static Mentions None { get; } = new([], []);
+    public static Mentions None { get; } = new(Unanswered: [], Declined: []);
 
     /// <summary>The former hosts that have not yet read that the item has left.</summary>
     public ImmutableArray<OrganisationId> FormerHosts { get; init; } = [];

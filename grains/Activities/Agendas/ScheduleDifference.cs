@@ -17,7 +17,8 @@ internal sealed record ChangedDays(
 /// <summary>What a change does to the coming days of an activity.</summary>
 internal sealed record ScheduleDifference(ScheduleAspects Aspects, ChangedDays Days)
 {
-    public static ScheduleDifference None { get; } = new(ScheduleAspects.None, new([], [], AreAll: false));
+    public static ScheduleDifference None { get; } =
+        new(ScheduleAspects.None, new(Dates: [], NewStarts: [], AreAll: false));
 
     /// <summary>Two changes as one, for somebody who has heard of neither, and so of no date in between.</summary>
     public ScheduleDifference Then(ScheduleDifference later)

@@ -20,12 +20,12 @@ internal static class Watching
         CentreProfile profile = new(
             CentreKind.Local,
             Name: "",
-            null,
+            Summary: null,
             facts.Town,
             facts.Region,
             Site: null,
-            [],
-            [],
+            Departments: [],
+            Values: [],
             Board: null,
             contact
         );

@@ -278,8 +278,8 @@ internal sealed record Evaluation
                 common.Key,
                 common.Kind,
                 common.In(language),
-                [],
-                true
+                Options: [],
+                IsCommon: true
             ),
             (null, { Kind: { } kind, Text: { } text })
                 when IdShape.IsSlug(question.Key) && OneLine.Is(text) && AreOptions(kind, question.Options) => new(

@@ -201,7 +201,7 @@ internal sealed class EvaluationGrain(
         return Shown(
             command,
             (it, standing) => it.Due(standing, Clock.Now()),
-            new([], [EvaluationTickets.Forget(Id)], true),
+            new(Texts: [], [EvaluationTickets.Forget(Id)], RememberNothing: true),
             cancellation
         );
     }
@@ -289,7 +289,7 @@ internal sealed class EvaluationGrain(
     {
         var texts = await ReadTexts(isFull ? [.. of.ShownTexts()] : [], cancellation);
         return of.Answered < of.HiddenBelow
-            ? new(Id, of.Version, of.HiddenBelow, null, [], isFull)
+            ? new(Id, of.Version, of.HiddenBelow, Answered: null, Questions: [], isFull)
             : new(
                 Id,
                 of.Version,
@@ -306,7 +306,7 @@ internal sealed class EvaluationGrain(
         ImmutableDictionary<string, StoredText> texts
     ) =>
         tally is null
-            ? new(question, null, [], [])
+            ? new(question, Answered: null, Counts: [], Texts: [])
             : new(
                 question,
                 tally.Answered,

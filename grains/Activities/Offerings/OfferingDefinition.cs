@@ -145,7 +145,10 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             : new()
             {
                 Kind = ThingKind.Offering,
-                Texts = [.. facts.Texts.Select(it => new SearchDocumentText(it.Language, it.Title, null, null))],
+                Texts =
+                [
+                    .. facts.Texts.Select(it => new SearchDocumentText(it.Language, it.Title, Title: null, Text: null)),
+                ],
                 Centres = [of.Owner],
                 Networks = facts.ShownIn ?? [],
                 Topics = facts.Topics,

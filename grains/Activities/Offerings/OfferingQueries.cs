@@ -115,8 +115,8 @@ internal sealed class OfferingQueries(
                 Enum.Parse<OfferingState>(row.Text("state")),
                 JournalJson.Read<OfferingFacts>(row.Text("facts")),
                 row.Time("changed"),
-                [],
-                []
+                Years: [],
+                Counts: []
             )
             {
                 IsHouseDeclined = row.TextOrNull("declined_house") is not null,

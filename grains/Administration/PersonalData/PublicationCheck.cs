@@ -65,7 +65,7 @@ internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) :
         );
         var activities = await GrainFactory.ActivityQueries.List(
             Caller.Public,
-            new(publisher, null, null, null, null, null),
+            new(publisher, Network: null, Kind: null, State: null, From: null, To: null),
             null,
             Recent,
             cancellation

@@ -115,9 +115,9 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
             cancellation
         );
         return people
-            .Where(it => search.Fits(it.Name, it.Email, null) || search.Fits(null, it.Address, null))
+            .Where(it => search.Fits(it.Name, it.Email, null) || search.Fits(name: null, it.Address, phone: null))
             .DistinctBy(it => it.Id)
-            .Select(it => new PersonEntry(it.Name, it.Email ?? it.Address, null, it.Id, null));
+            .Select(it => new PersonEntry(it.Name, it.Email ?? it.Address, Phone: null, it.Id, Registration: null));
     }
 
     /// <summary>The addresses for notifications and for signing in, of one organisation or of all.</summary>

@@ -31,7 +31,7 @@ internal sealed partial record Consultation
     /// <summary>True if an operator imported it after its deadline. It does not close automatically until the deadline is moved.</summary>
     public bool LeftToOperator { get; init; }
 
-    public ConsultationProfile Profile { get; init; } = new("", "", null, [], []);
+    public ConsultationProfile Profile { get; init; } = new("", "", Reference: null, Documents: [], Questions: []);
     public DateTimeOffset Deadline { get; init; }
     public PlanRule Rule { get; init; } = PlanRule.Usual;
     public JointResponse Response { get; init; } = JointResponse.None;

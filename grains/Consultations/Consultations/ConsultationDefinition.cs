@@ -240,8 +240,8 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
                 Texts =
                 [
                     new(
-                        null,
-                        null,
+                        Language: null,
+                        Hash: null,
                         of.Profile!.Title,
                         string.Join(
                             " · ",

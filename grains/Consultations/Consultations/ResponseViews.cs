@@ -56,7 +56,15 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
                     {
                         IsForEarlierHeadline = given.IsForEarlierHeadline,
                     }
-                    : new(centre, Verdict.None, given is { IsForEarlierHeadline: false }, given?.At, [], null, [])
+                    : new(
+                        centre,
+                        Verdict.None,
+                        given is { IsForEarlierHeadline: false },
+                        given?.At,
+                        Except: [],
+                        Text: null,
+                        LapsedSections: []
+                    )
             );
         }
 

@@ -104,7 +104,13 @@ internal static partial class HearingReader
             let address = Links.Clean(item.Address)
             where item.Title is { Length: > 0 } && address is not null
             let author = item.Authors.FirstOrDefault(it => !string.IsNullOrWhiteSpace(it))
-            select new FoundHearing(new(address), item.Title!, author ?? UnknownIssuer(content.At), null, null)
+            select new FoundHearing(
+                new(address),
+                item.Title!,
+                author ?? UnknownIssuer(content.At),
+                Reference: null,
+                Deadline: null
+            )
             {
                 Subject = $"{item.Title} {Tag().Replace(item.Summary ?? "", " ")}",
                 Listed = new(item.Address!),

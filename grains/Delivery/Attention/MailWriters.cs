@@ -11,7 +11,7 @@ namespace NetworkBackend.Attention;
 /// <param name="WhenSettled">What to record when it has arrived, is not needed, or is given up.</param>
 internal sealed record WrittenMail(MailMessage? Message, ImmutableArray<Statement> WhenSettled)
 {
-    public static WrittenMail Unneeded { get; } = new(null, []);
+    public static WrittenMail Unneeded { get; } = new(Message: null, WhenSettled: []);
 
     /// <summary>What to record only when it has arrived.</summary>
     public ImmutableArray<Statement> WhenArrived { get; init; } = [];

@@ -143,7 +143,7 @@ internal sealed partial class TaskMailer(
     ) =>
         (
             await grains.WaitingQueries.List(
-                new(null, organisation, Role.Reader, [], null),
+                new(Person: null, organisation, Role.Reader, Scopes: [], Key: null),
                 organisation,
                 null,
                 Most,

@@ -17,7 +17,7 @@ internal sealed class ParticipantTasks(
 {
     public async Task<IEnumerable<WaitingTask>> Of(Caller by, OrganisationId centre, CancellationToken cancellation)
     {
-        Caller editor = new(null, centre, Role.Editor, [], null);
+        Caller editor = new(Person: null, centre, Role.Editor, Scopes: [], Key: null);
         List<WaitingTask> tasks = [];
         foreach (var id in await followUps.Activities(centre, clock.GetUtcNow(), cancellation))
         {

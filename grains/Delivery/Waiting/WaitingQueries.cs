@@ -69,7 +69,7 @@ internal sealed class WaitingQueries(
             return CentreRefusals.NoticesOfOthers;
         }
 
-        Caller staff = new(null, centre, Role.Reader, [], null);
+        Caller staff = new(Person: null, centre, Role.Reader, Scopes: [], Key: null);
         var tasks = await Task.WhenAll(
             Responses(staff, centre, cancellation),
             Hearings(centre, cancellation),
@@ -179,7 +179,10 @@ internal sealed class WaitingQueries(
     /// </summary>
     private async Task<IEnumerable<WaitingTask>> Hearings(OrganisationId centre, CancellationToken cancellation)
     {
-        var coordinates = await GrainFactory.MayEditForAll(new(null, centre, Role.Editor, [], null), cancellation);
+        var coordinates = await GrainFactory.MayEditForAll(
+            new(Person: null, centre, Role.Editor, Scopes: [], Key: null),
+            cancellation
+        );
         var found = await readModel.Query(
             $"""
             SELECT c.id AS id, c.profile AS profile, c.deadline AS deadline FROM consultation_row c
@@ -215,7 +218,16 @@ internal sealed class WaitingQueries(
         CancellationToken cancellation
     )
     {
-        UpdateFilter any = new(null, null, null, null, null, null, null, null);
+        UpdateFilter any = new(
+            Owner: null,
+            Centre: null,
+            Network: null,
+            Topic: null,
+            Tag: null,
+            State: null,
+            From: null,
+            To: null
+        );
         var invitations = await Read(staff, any with { AskedCentre = centre }, cancellation);
         var unread = await Read(staff, any with { UnreadBy = centre }, cancellation);
         var unpublished = await Task.WhenAll(
@@ -299,7 +311,7 @@ internal sealed class WaitingQueries(
     )
     {
         var now = clock.GetUtcNow();
-        ActivityFilter filter = new(centre, null, null, null, now - longestPeriod, null)
+        ActivityFilter filter = new(centre, Network: null, Kind: null, State: null, now - longestPeriod, To: null)
         {
             States = toCome,
             IsSoonestFirst = true,
@@ -378,7 +390,7 @@ internal sealed class WaitingQueries(
         CancellationToken cancellation
     )
     {
-        Caller editor = new(null, centre, Role.Editor, [], null);
+        Caller editor = new(Person: null, centre, Role.Editor, Scopes: [], Key: null);
         List<WaitingTask> calls = [];
         foreach (
             var activity in ahead.Where(it =>

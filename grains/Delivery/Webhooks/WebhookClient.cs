@@ -114,7 +114,7 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
                 AddressRefusedException => "inside",
                 _ => e is OperationCanceledException ? "timeout" : "unreachable",
             };
-            return new(null, why, null, clock.GetElapsedTime(began));
+            return new(Status: null, why, RetryAfter: null, clock.GetElapsedTime(began));
         }
     }
 

@@ -59,7 +59,7 @@ internal static class PictureUses
             cancellation
         );
         return uses.Any(it => it.Audience == PictureAudience.Everybody)
-            ? new(true, [])
+            ? new(IsEverybody: true, Networks: [])
             : new(
                 false,
                 [

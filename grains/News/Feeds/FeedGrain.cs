@@ -165,7 +165,7 @@ internal sealed class FeedGrain(
                     && await GrainFactory.NetworkQueries.Coordinates(network, organisation, cancellation),
                 (await GrainFactory.Network(network).Get(cancellation)).Value?.IsClosed ?? false
             )
-            : new(by, Id, mayRead, false, false);
+            : new(by, Id, mayRead, Coordinates: false, IsClosed: false);
     }
 
     private async Task<Outcome<T>> Changed<T>(Outcome<T> outcome, CancellationToken cancellation)

@@ -80,7 +80,12 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
             switch (await store.Append(Request(feed, command, decision.Events, now), cancellation))
             {
                 case AppendResult.Appended appended:
-                    return new((await entries.Version(feed, cancellation)).Version, null, appended.Position, false);
+                    return new(
+                        (await entries.Version(feed, cancellation)).Version,
+                        Refusal: null,
+                        appended.Position,
+                        Replayed: false
+                    );
                 case AppendResult.Repeated repeated:
                     return Repeated(feed, command, repeated.First);
                 case AppendResult.Broken { Rule: not FeedDefinition.NoSuchEntry } broken:
@@ -117,5 +122,5 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
     private static Outcome<long> Repeated(FeedId feed, Command command, RecordedCommand first) =>
         first.Stream != FeedEntries.Stream(feed) || first.Fingerprint != command.Fingerprint
             ? CommonRefusals.Mismatch
-            : new Outcome<long>(first.Version, null, first.Position, true);
+            : new Outcome<long>(first.Version, Refusal: null, first.Position, Replayed: true);
 }

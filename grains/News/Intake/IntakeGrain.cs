@@ -94,7 +94,7 @@ internal sealed partial class IntakeGrain(
         ).Select(_ => new MergeProposal(0, imported, into, clock.Now()));
     }
 
-    private Caller SystemEditor => new(null, Centre, Role.Editor, [], null);
+    private Caller SystemEditor => new(Person: null, Centre, Role.Editor, Scopes: [], Key: null);
 
     /// <summary>Adds the item's new keys to a known update, and imports its changes.</summary>
     private async Task<TakenAs> Know(

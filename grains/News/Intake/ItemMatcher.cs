@@ -40,7 +40,7 @@ internal sealed class ItemMatcher(KnownItems known)
             .FirstOrDefault(it => it is not null);
         if (name is not null && Is(name, KeyNames.Guid) && await WasMerged(centre, item, updates[name], cancellation))
         {
-            return new(null, [.. item.Keys.Where(it => !updates.ContainsKey(it))], false);
+            return new(Update: null, [.. item.Keys.Where(it => !updates.ContainsKey(it))], IsNamed: false);
         }
 
         var found = name is null ? (UpdateId?)null : updates[name];

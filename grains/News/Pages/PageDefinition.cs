@@ -82,7 +82,10 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
             {
                 Kind = ThingKind.Page,
                 Known = of.Changed,
-                Texts = [.. of.Texts.Select(it => new SearchDocumentText(it.Language, it.Hash, null, null))],
+                Texts =
+                [
+                    .. of.Texts.Select(it => new SearchDocumentText(it.Language, it.Hash, Title: null, Text: null)),
+                ],
                 Files = of.Files,
                 Centres = of.Centre is { } centre ? [centre] : [],
             };

@@ -70,7 +70,7 @@ internal sealed class PageGrain(
             it => it.Remove(isEditor || it.IsOf(command.By)),
             AppendExtras.None with
             {
-                Personal = Erased([], []),
+                Personal = Erased(said: [], files: []),
             },
             cancellation
         );

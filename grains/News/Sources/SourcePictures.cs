@@ -110,7 +110,10 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
 
     private async Task<ImmutableArray<PictureFile>> Files(Uri address, CancellationToken late) =>
         await fetcher.Fetch(
-            new(address, null, null, "image/jpeg, image/png, image/webp, image/gif") { Largest = Largest },
+            new(address, ETag: null, LastModified: null, "image/jpeg, image/png, image/webp, image/gif")
+            {
+                Largest = Largest,
+            },
             late
         )
             is FetchResult.Content content

@@ -74,7 +74,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
                 Offer = known.Push?.Offer,
             },
             FetchResult.Gone => new(
-                new(SourceRefusals.GoneCode, 0, true, null, null),
+                new(SourceRefusals.GoneCode, 0, IsGone: true, MovedTo: null, SilentSince: null),
                 before with
                 {
                     Attempted = now,
@@ -118,9 +118,9 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
             known.ETag,
             known.LastModified,
             new(settings.Address),
-            [],
-            null,
-            null
+            Links: [],
+            MovedTo: null,
+            MayRest: null
         );
         var reading = Content(id, settings, centre, known, content, now, isWhole: false);
         return reading with { Offer = before.Push?.Offer };
@@ -251,7 +251,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         };
         var silentSince =
             times.Length > 0 && UsualInterval.IsSilent(times[0], usual, now) ? times[0] : (DateTimeOffset?)null;
-        return new(new(null, 0, false, result.MovedTo?.AbsoluteUri, silentSince), record, []);
+        return new(new(Failure: null, 0, IsGone: false, result.MovedTo?.AbsoluteUri, silentSince), record, []);
     }
 
     private static SourceReading Failed(
@@ -265,13 +265,16 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     {
         var failures = before.Failures + 1;
         return new(
-            new(code, failures, false, null, null),
+            new(code, failures, IsGone: false, MovedTo: null, SilentSince: null),
             before with
             {
                 Attempted = now,
                 Failures = failures,
                 Error = new(code, detail, now),
-                Next = PollSchedule.Next(new(id.Value, failures, retryAfter, null, before.Rhythm, null), now),
+                Next = PollSchedule.Next(
+                    new(id.Value, failures, retryAfter, MayRest: null, before.Rhythm, Usual: null),
+                    now
+                ),
             },
             []
         );

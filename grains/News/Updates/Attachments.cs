@@ -14,7 +14,7 @@ internal sealed record Attachments(ImmutableArray<AttachedFile> Files, Immutable
     /// <summary>Matches the stored text, for queries that leave it out.</summary>
     public const string Pattern = "{\"files\":%";
 
-    public static Attachments None { get; } = new([], []);
+    public static Attachments None { get; } = new(Files: [], Media: []);
 
     /// <summary>Where the update was first published. The URL can contain its title.</summary>
     public string? OriginalUrl { get; init; }

@@ -23,7 +23,7 @@ internal sealed partial record Update
     public UpdateState State { get; init; }
     public OrganisationId Owner { get; init; }
     public int Revision { get; init; }
-    public ContentHashes Said { get; init; } = new([], [], [], []);
+    public ContentHashes Said { get; init; } = new(Texts: [], Topics: [], Tags: [], Networks: []);
 
     /// <summary>The number of times that the content was written.</summary>
     public int Writings { get; init; }
@@ -121,7 +121,7 @@ internal sealed partial record Update
 
     /// <summary>The caller for scheduled changes: an editor of the owner, without a person.</summary>
     [JsonIgnore]
-    public Caller SystemEditor => new(null, Owner, Role.Editor, [], null);
+    public Caller SystemEditor => new(Person: null, Owner, Role.Editor, Scopes: [], Key: null);
 
     /// <param name="who">The caller.</param>
     /// <param name="redaction">The requested redaction.</param>

@@ -257,7 +257,10 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             {
                 Kind = ThingKind.Update,
                 Dated = of.Dated,
-                Texts = [.. of.Readable.Select(it => new SearchDocumentText(it.Language, it.Hash, null, null))],
+                Texts =
+                [
+                    .. of.Readable.Select(it => new SearchDocumentText(it.Language, it.Hash, Title: null, Text: null)),
+                ],
                 Files = of.Said.AllFiles,
                 Centres = [.. of.Centres],
                 Members = [.. of.Members],

@@ -219,7 +219,9 @@ internal sealed partial class UpdateGrain(
     public async Task<Outcome<UpdateView>> Import(Command command, ImportedNews news, CancellationToken cancellation)
     {
         await KeepRemoved(news.Owner, [news.Text], news.Source, externalId: null, cancellation);
-        var (said, stored) = UpdateTexts.Of(new([news.Text], [], [], [], Picture: news.Picture) { Media = news.Media });
+        var (said, stored) = UpdateTexts.Of(
+            new([news.Text], Topics: [], Tags: [], Networks: [], Picture: news.Picture) { Media = news.Media }
+        );
         var link = news.Link is null ? null : WrittenText.Of("", news.Link);
         ImportedFrom from = new(news.Source, link?.Hash, said.Texts[0]);
         return await Record(

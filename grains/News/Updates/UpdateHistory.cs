@@ -135,7 +135,7 @@ internal sealed class UpdateHistory(
         return (
             [.. said.Distinct()],
             left.Count == 0 ? [.. pictures] : [],
-            left.Count == 0 ? new([.. attached], [.. files], "") : new([], [], ""),
+            left.Count == 0 ? new([.. attached], [.. files], "") : new(Attached: [], Files: [], ""),
             writings
         );
     }

@@ -24,7 +24,7 @@ internal static class UpdateViews
         var isForOwner = isFull && by.MayReadFor(update.Owner);
         var hidesContent = update.State == UpdateState.Merged && !isFull;
         var content = hidesContent
-            ? new([], [], [], [], update.Said.Audience)
+            ? new(Texts: [], Topics: [], Tags: [], Networks: [], update.Said.Audience)
             : await texts.Content(stream, update.Said, cancellation);
         var invited = isFull ? await Answers(update, by, stream, texts, cancellation) : update.Others;
         var reason = update.ReasonHash is { } reasonHash ? await texts.Body(stream, reasonHash, cancellation) : null;

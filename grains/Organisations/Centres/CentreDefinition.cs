@@ -111,8 +111,8 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
                 Texts =
                 [
                     new(
-                        null,
-                        null,
+                        Language: null,
+                        Hash: null,
                         profile.Name,
                         string.Join(" · ", CentreProfileFields.All.Searched(profile, CentreProfileFields.Name))
                     ),

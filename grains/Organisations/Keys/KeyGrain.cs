@@ -48,7 +48,7 @@ internal sealed class KeyGrain(
 
     public async Task<Outcome<KeyView>> Revoke(Command command, CancellationToken cancellation) =>
         (await Record(command, it => it.Revoke(command.By, clock.Now()), AppendExtras.None, cancellation)).Select(it =>
-            it.State.View(Id, null, null)
+            it.State.View(Id, secret: null, issuedBy: null)
         );
 
     public async Task<Outcome<KeyView>> RevokeWithSuccessors(Command command, CancellationToken cancellation)
@@ -248,7 +248,7 @@ internal sealed class KeyGrain(
         ForgetIfUnknown();
 
         return key.Request is not null && by.Key == Id
-            ? await WithLabel(key.View(Id, null, null), cancellation)
+            ? await WithLabel(key.View(Id, secret: null, issuedBy: null), cancellation)
             : KeyRefusals.NotFound;
     }
 

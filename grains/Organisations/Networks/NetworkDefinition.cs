@@ -92,8 +92,8 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
                 Texts =
                 [
                     new(
-                        null,
-                        null,
+                        Language: null,
+                        Hash: null,
                         profile.Name,
                         string.Join(" · ", NetworkProfileFields.All.Searched(profile, NetworkProfileFields.Name))
                     ),

@@ -179,7 +179,7 @@ internal static class DoorDays
         (hours.Checked is { } on && date.DayNumber - on.DayNumber < DaysUntilUnchecked)
         || hours.Week.On(date).Exception is { IsClosing: true }
             ? Said(hours.Week, date)
-            : new(date, [], null, IsUncertain: true);
+            : new(date, Openings: [], Reason: null, IsUncertain: true);
 
     private static DoorDay Said(WeeklyTimes week, DateOnly date)
     {

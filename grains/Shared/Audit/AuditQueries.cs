@@ -39,7 +39,7 @@ internal sealed class AuditQueries(
         var stream = filter.Stream is { } name ? StreamOf(name) : null;
         if (filter.Stream is not null && stream is null)
         {
-            return new AuditPage([], null);
+            return new AuditPage(Entries: [], Next: null);
         }
 
         var (after, until) = await Positions(filter, cancellation);
@@ -98,7 +98,7 @@ internal sealed class AuditQueries(
     private async Task<bool> Concerns(Caller by, string stream, CancellationToken cancellation)
     {
         AuditListQuery query = new(
-            new(stream, by.IsOperator ? null : by.Organisation, null, null, null, null),
+            new(stream, by.IsOperator ? null : by.Organisation, Person: null, Type: null, From: null, To: null),
             0,
             long.MaxValue,
             long.MaxValue,

@@ -19,7 +19,7 @@ internal readonly record struct Decision<TEvent>(ImmutableArray<TEvent> Events, 
 
     public static implicit operator Decision<TEvent>(Refusal refusal) => new([], refusal);
 
-    public static implicit operator Decision<TEvent>(AlreadySo _) => new([], null);
+    public static implicit operator Decision<TEvent>(AlreadySo _) => new(Events: [], Refusal: null);
 
     public static implicit operator Decision<TEvent>(ImmutableArray<TEvent> changes) => new(changes, null);
 

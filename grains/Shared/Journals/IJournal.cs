@@ -89,7 +89,7 @@ internal sealed record AppendExtras(
     /// </summary>
     public bool BeginsStream { get; init; }
 
-    public static AppendExtras None { get; } = new([], []);
+    public static AppendExtras None { get; } = new(Texts: [], Personal: []);
 
-    public static AppendExtras Silent { get; } = new([], [], true);
+    public static AppendExtras Silent { get; } = new(Texts: [], Personal: [], RememberNothing: true);
 }

@@ -218,7 +218,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             // Return a refusal or a no-op only after the state that it was based on is durable.
             return !await rests ? null
                 : refusal is not null ? refusal
-                : new Outcome<Versioned<TState>>(before, null, 0, false);
+                : new Outcome<Versioned<TState>>(before, Refusal: null, 0, Replayed: false);
         }
 
         var after = nothing
@@ -248,7 +248,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
     {
         // Afterwards the outbox messages up to this event are known, too.
         await UpToDate(cancellation);
-        return new(after, null, position, false);
+        return new(after, Refusal: null, position, Replayed: false);
     }
 
     private async Task<AppendResult> Commit(AppendRequest request, Versioned<TState> after, Task<bool> rests)
@@ -407,7 +407,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             extras.RememberNothing || extras.NeedsNoHistory
                 ? Durable
                 : new(await StateAt(first.Version, cancellation), first.Version);
-        return new Outcome<Versioned<TState>>(then, null, first.Position, true);
+        return new Outcome<Versioned<TState>>(then, Refusal: null, first.Position, Replayed: true);
     }
 
     public Task Load(CancellationToken cancellation) => UpToDate(cancellation);

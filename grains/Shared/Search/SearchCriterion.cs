@@ -33,7 +33,7 @@ internal sealed record SearchCriterion(
             {
                 if (words.Length > 0)
                 {
-                    wanted.Add(new([.. words.Select(it => it.Word)], [], false, []));
+                    wanted.Add(new([.. words.Select(it => it.Word)], Forms: [], IsBeginning: false, Parts: []));
                 }
 
                 continue;

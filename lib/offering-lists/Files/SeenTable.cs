@@ -17,7 +17,7 @@ internal sealed record UnseenParts(
     bool HasRules
 )
 {
-    public static UnseenParts None { get; } = new([], [], [], HasRules: false);
+    public static UnseenParts None { get; } = new(Rows: [], Columns: [], RowsWithText: [], HasRules: false);
 }
 
 /// <summary>Collects a sheet or a table as its author sees it. It keeps no more than a list can have.</summary>

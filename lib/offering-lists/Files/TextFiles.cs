@@ -31,7 +31,11 @@ internal static class TextFiles
         {
             // Latin letters have a zero in each unit: first or second.
             var isBig = file.Length > 1 && file[0] == 0;
-            return file.Length % 2 == 0 ? Checked(() => new UnicodeEncoding(isBig, false, true).GetString(file)) : null;
+            return file.Length % 2 == 0
+                ? Checked(() =>
+                    new UnicodeEncoding(isBig, byteOrderMark: false, throwOnInvalidBytes: true).GetString(file)
+                )
+                : null;
         }
 
         return

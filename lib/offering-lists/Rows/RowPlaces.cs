@@ -63,7 +63,9 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
     {
         if (address.Length == 0 && (IsOnline(place) || (place.Length == 0 && IsOnline(town))))
         {
-            return new(new(null, Short(place.Length > 0 ? place : town, LongestVenue), null, []));
+            return new(
+                new(Town: null, Short(place.Length > 0 ? place : town, LongestVenue), Address: null, Facilities: [])
+            );
         }
 
         var (named, question, remark) = town.Length > 0 ? Named(town, $"{address} {place}") : Mentioned(place, address);
@@ -83,7 +85,7 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
         OfferingPlace found =
             address.Length > 0 ? new(there, Short(venue, LongestVenue), Short(address, LongestAddress), [])
             : isInHouse ? new(isHome ? Home : there, Short(venue, LongestVenue), isHome ? ownAddress : null, [])
-            : new(there, null, Short(venue, LongestAddress), []);
+            : new(there, Venue: null, Short(venue, LongestAddress), Facilities: []);
         remark ??=
             isInHouse && isHome && ownAddress is not null ? new(RemarkKind.AddressOfCentre)
             : named is null ? new(RemarkKind.TownOfCentre, there)

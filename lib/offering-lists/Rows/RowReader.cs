@@ -193,14 +193,14 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
         return new(
             fields.Kind,
             [text],
-            [],
+            Topics: [],
             forWhom,
-            [],
+            Languages: [],
             price?.Length > LongestPrice ? $"{price[..(LongestPrice - 1)]}…" : price,
             times,
             way,
             place,
-            null
+            FirstTime: null
         );
     }
 

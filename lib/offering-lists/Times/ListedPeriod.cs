@@ -24,7 +24,7 @@ internal sealed record ListedPeriod(DateOnly? First, DateOnly? Last, RowQuestion
 
         var period = (first, last) switch
         {
-            (null, null) => new(null, null),
+            (null, null) => new(First: null, Last: null),
             (_, null) => One(first, today.AddMonths(-MonthsBack), today.AddMonths(MonthsAhead), today, it =>
                 new(it, null)
             ),
@@ -83,5 +83,6 @@ internal sealed record ListedPeriod(DateOnly? First, DateOnly? Last, RowQuestion
             ]
         );
 
-    private static ListedPeriod Ask(Unclear kind, params string[] about) => new(null, null, new(kind, [.. about]));
+    private static ListedPeriod Ask(Unclear kind, params string[] about) =>
+        new(First: null, Last: null, new(kind, [.. about]));
 }

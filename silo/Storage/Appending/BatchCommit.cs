@@ -37,7 +37,7 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         /// <summary>True if no item is the reason: the assumed basis may be outdated, and has to be read.</summary>
         public bool IsOvertaken { get; init; }
 
-        public static FailedItem Overtaken { get; } = new(null, null, null) { IsOvertaken = true };
+        public static FailedItem Overtaken { get; } = new(Item: null, Result: null, Error: null) { IsOvertaken = true };
     }
 
     public async ValueTask<Outcome> Run(ISession session)
@@ -49,7 +49,9 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
             {
                 return new(
                     [],
-                    basis.Check is null ? new(i, null, null) { MayBeRepeated = true } : FailedItem.Overtaken
+                    basis.Check is null
+                        ? new(i, Result: null, Error: null) { MayBeRepeated = true }
+                        : FailedItem.Overtaken
                 );
             }
 
@@ -242,8 +244,11 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         step switch
         {
             { Expectation: Expectation.AssumedBasis } => FailedItem.Overtaken,
-            { Item: null } => new(null, null, null),
-            { Item: var item, Expectation: Expectation.NewCommand } => new(item, null, null) { MayBeRepeated = true },
+            { Item: null } => new(Item: null, Result: null, Error: null),
+            { Item: var item, Expectation: Expectation.NewCommand } => new(item, Result: null, Error: null)
+            {
+                MayBeRepeated = true,
+            },
             { Item: var item, Expectation: Expectation.CurrentVersion } => new(item, new AppendResult.Stale(), null),
             { Item: var item, Statement.Rule: var rule } => new(item, new AppendResult.Broken(rule!), null),
         };

@@ -214,7 +214,7 @@ internal sealed class CommitQueue : IAsyncDisposable
         catch (Exception error)
         {
             // A bug in one of the requests; it is unknown which.
-            return new(null, null, error);
+            return new(Item: null, Result: null, error);
         }
     }
 

@@ -114,7 +114,11 @@ internal sealed class Anchors(
         {
             if (line is not { } anchor)
             {
-                return (null, left, new(last.Position + 1, null, null, "A line of anchors.log is unreadable."));
+                return (
+                    null,
+                    left,
+                    new(last.Position + 1, Stream: null, Version: null, "A line of anchors.log is unreadable.")
+                );
             }
 
             if (anchor.Position > head && (options.IsCopy || due.IsThere))
@@ -129,8 +133,8 @@ internal sealed class Anchors(
                     left,
                     new(
                         head + 1,
-                        null,
-                        null,
+                        Stream: null,
+                        Version: null,
                         $"The event log ends at position {head}, but there is an anchor at {anchor.Position}."
                     )
                 );
@@ -154,8 +158,8 @@ internal sealed class Anchors(
                         left,
                         new(
                             last.Position + 1,
-                            null,
-                            null,
+                            Stream: null,
+                            Version: null,
                             $"The events from {last.Position + 1} to {anchor.Position} do not match their anchor."
                         )
                     );

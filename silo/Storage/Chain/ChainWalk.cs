@@ -46,7 +46,14 @@ internal sealed class ChainWalk(IDatabase database, JournalKey key)
 
             if ((Broken(last, position, hash, hashed) ?? (lacks ? "The event's texts are missing." : null)) is { } what)
             {
-                return new(last, events, streams, [], new(position, hashed.Stream, hashed.Version, what), true);
+                return new(
+                    last,
+                    events,
+                    streams,
+                    Payloads: [],
+                    new(position, hashed.Stream, hashed.Version, what),
+                    IsLast: true
+                );
             }
 
             events++;

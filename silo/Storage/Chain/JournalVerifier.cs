@@ -149,7 +149,7 @@ internal sealed partial class JournalVerifier(
                 .Select(it => after + it.Index + 1)
                 .DefaultIfEmpty(after + found.Length + 1)
                 .First();
-            walk.Break = new(missing, null, null, "An event is missing: positions have no gaps.");
+            walk.Break = new(missing, Stream: null, Version: null, "An event is missing: positions have no gaps.");
         }
 
         walk.At = until < walk.Head ? new(Part.Positions, until, "") : new(Part.Anchors, 0, "");

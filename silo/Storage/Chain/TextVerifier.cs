@@ -100,9 +100,9 @@ internal sealed class TextVerifier(IDatabase database)
             ? (
                 null,
                 new(
-                    null,
+                    Position: null,
                     $"update/u:{missing.Update}",
-                    null,
+                    Version: null,
                     $"The text {missing.Hash} of revision {missing.Revision} is missing."
                 )
             )
@@ -132,7 +132,7 @@ internal sealed class TextVerifier(IDatabase database)
 
     private static JournalBreak? Broken(ImmutableArray<(string Hash, string Stream, string? Wrong)> page) =>
         page.FirstOrDefault(it => it.Wrong is not null) is { Wrong: { } wrong } it
-            ? new(null, it.Stream, null, $"The text {it.Hash} {wrong}.")
+            ? new(Position: null, it.Stream, Version: null, $"The text {it.Hash} {wrong}.")
             : null;
 
     private static string? Wrong(DatabaseRow row) =>

@@ -46,9 +46,9 @@ internal static class CourseDates
                 new(null, starts),
                 new(null, ends),
                 request.At.Words.TimeNumber(offset.Index + 1),
-                null,
-                null,
-                []
+                Track: null,
+                Room: null,
+                Speakers: []
             )
             from session in fillsDay ? once.Programme : once.Programme.Insert(0, whole)
             select session with

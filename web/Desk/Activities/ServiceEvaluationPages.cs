@@ -43,9 +43,9 @@ internal sealed class ServiceEvaluationPages(IGrainFactory grains, PageRenderer 
             words.Language,
             words.GroupInterviewSummary,
             series,
-            null,
-            null,
-            null,
+            Network: null,
+            Place: null,
+            Url: null,
             FundingStatus.NotNeeded,
             Topics: [],
             [new(service, PartnerRole.Commissioner)]
@@ -55,10 +55,10 @@ internal sealed class ServiceEvaluationPages(IGrainFactory grains, PageRenderer 
             request.Organisation,
             profile,
             ActivityFormat.Physical,
-            new(null, null, year),
-            [],
-            [],
-            new(PoolPlan.Unlimited, null, null),
+            new(Starts: null, Ends: null, year),
+            Programme: [],
+            Organisers: [],
+            new(PoolPlan.Unlimited, Digital: null, SharesUntil: null),
             SeatRules.Usual
         )
         {

@@ -98,7 +98,10 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
         var before = PageQuery.Position<ActivityId>(request.Query["eldre"]) is var (dated, id)
             ? new ActivityCursor(dated, id)
             : null;
-        ActivityFilter toCome = new(centre, null, null, null, begun, null) { IsSoonestFirst = true };
+        ActivityFilter toCome = new(centre, Network: null, Kind: null, State: null, begun, To: null)
+        {
+            IsSoonestFirst = true,
+        };
         ImmutableArray<ActivityView> coming = before is not null
             ? []
             : await AllPages.Read<ActivityView>(
@@ -123,7 +126,7 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
             );
         var past = await grains.ActivityQueries.List(
             by,
-            new(centre, null, null, null, null, begun),
+            new(centre, Network: null, Kind: null, State: null, From: null, begun),
             before,
             PageSize + 1,
             cancellation

@@ -56,7 +56,10 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
         return colleagues.Succeeded
             ? await renderer.Desk<ColleaguesPage>(request.At, colleagues.Value)
             : (
-                await renderer.Desk<ColleaguesPage>(request.At.With(colleagues.Refusal), new ColleaguesModel([], []))
+                await renderer.Desk<ColleaguesPage>(
+                    request.At.With(colleagues.Refusal),
+                    new ColleaguesModel(Staff: [], Addresses: [])
+                )
             ) with
             {
                 Status = 403,
@@ -145,7 +148,7 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
     {
         var role = person.Authorities.FirstOrDefault(authority => authority.Organisation == it.Organisation)?.Role
             ?? Role.None;
-        KeyRequest request = new(it.At.Words.LinkLabel, it.Organisation, role, person.Id, [], null)
+        KeyRequest request = new(it.At.Words.LinkLabel, it.Organisation, role, person.Id, Scopes: [], Expires: null)
         {
             Purpose = KeyPurpose.SignInLink,
         };

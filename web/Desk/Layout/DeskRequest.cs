@@ -209,8 +209,20 @@ public sealed record DeskRequest(
     /// <summary>Returns a participant's name with e-mail address or telephone number, from the fields <c>navn</c> and <c>kontakt</c>.</summary>
     public RegistrantDetails Registrant() =>
         Text("kontakt").Contains('@', StringComparison.Ordinal)
-            ? new(Line("navn", RegistrantDetailsLimits.Name), Email("kontakt"), null, null, null)
-            : new(Line("navn", RegistrantDetailsLimits.Name), null, LineOrNull("kontakt", 254), null, null);
+            ? new(
+                Line("navn", RegistrantDetailsLimits.Name),
+                Email("kontakt"),
+                Phone: null,
+                Note: null,
+                ExternalId: null
+            )
+            : new(
+                Line("navn", RegistrantDetailsLimits.Name),
+                Email: null,
+                LineOrNull("kontakt", 254),
+                Note: null,
+                ExternalId: null
+            );
 
     /// <summary>
     /// Returns a participant's corrected details, from the fields <c>navn</c>, <c>epost</c>, <c>telefon</c> and <c>merknad</c>. Empty fields are cleared.

@@ -25,7 +25,7 @@ public sealed record NetworkChoice(
     /// <summary>The box that stands in for the script which ticks the national network.</summary>
     public const string IfJoint = "nasjonalt-hvis-felles";
 
-    public static NetworkChoice None { get; } = new([], Suggested: null, National: null, []);
+    public static NetworkChoice None { get; } = new(Options: [], Suggested: null, National: null, InNational: []);
 
     /// <param name="request">The request.</param>
     /// <param name="owner">The item's owner.</param>

@@ -131,8 +131,8 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         var goesOn = saved.Facts.Times.Exceptions.Any(one => one.Covers(day) && one.DespiteClosing);
         WeeklyException date = answer switch
         {
-            "angre" or "vanlig" => new(day, null, [], AsUsual: true),
-            _ when time is null => new(day, null, [], Reason: reason),
+            "angre" or "vanlig" => new(day, Until: null, Times: [], AsUsual: true),
+            _ when time is null => new(day, Until: null, Times: [], Reason: reason),
             _ => new(day, null, [time], Reason: reason, DespiteClosing: goesOn),
         };
         PlannedChange planned = answer switch

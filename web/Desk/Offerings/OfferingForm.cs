@@ -66,15 +66,15 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
         return new(
             new(
                 OfferingKind.DropIn,
-                [],
-                [],
-                [],
-                [],
-                null,
+                Texts: [],
+                Topics: [],
+                ForWhom: [],
+                Languages: [],
+                Price: null,
                 WeeklyTimes.None,
                 OfferingAccess.WalkIn,
-                new(town, null, address, []),
-                null
+                new(town, Venue: null, address, Facilities: []),
+                FirstTime: null
             ),
             null
         )

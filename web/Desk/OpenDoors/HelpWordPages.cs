@@ -47,7 +47,7 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
             .OfType<string>()
             .Concat(PublicForm.FieldsOf(request, "til-").Select(it => $"Telefon {it}"));
         var forms =
-            from entry in list.Entries.Append(new([], []))
+            from entry in list.Entries.Append(new(Words: [], LeadsTo: []))
             select new Form<HelpEntry>(entry)
             {
                 Version = list.Version,

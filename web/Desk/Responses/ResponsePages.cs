@@ -115,7 +115,15 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                     await consultation.Change(
                         request.Command(),
                         null,
-                        new(null, null, null, null, null, null, rule),
+                        new(
+                            Title: null,
+                            Issuer: null,
+                            Reference: null,
+                            Deadline: null,
+                            Documents: null,
+                            Questions: null,
+                            rule
+                        ),
                         cancellation
                     )
                 ).Refusal;

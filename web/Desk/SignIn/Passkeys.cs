@@ -163,12 +163,12 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
             Base64Url.DecodeFromChars(passkey.Key),
             passkey.At,
             passkey.Count,
-            null,
+            transports: null,
             passkey.IsVerified,
             passkey.MayBeBackedUp,
             passkey.IsBackedUp,
-            [],
-            []
+            attestationObject: [],
+            clientDataJson: []
         );
     }
 

@@ -45,7 +45,16 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
 
         var items = await grains.UpdateQueries.List(
             request.By,
-            new(request.Organisation, null, null, null, null, null, null, null),
+            new(
+                request.Organisation,
+                Centre: null,
+                Network: null,
+                Topic: null,
+                Tag: null,
+                State: null,
+                From: null,
+                To: null
+            ),
             null,
             LastItems,
             cancellation

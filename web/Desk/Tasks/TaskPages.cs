@@ -100,7 +100,10 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         );
         if (!tasks.Succeeded)
         {
-            return await renderer.Desk<TasksPage>(request.At.With(tasks.Refusal), new TaskListModel([], []));
+            return await renderer.Desk<TasksPage>(
+                request.At.With(tasks.Refusal),
+                new TaskListModel(Tasks: [], Unseen: [])
+            );
         }
 
         // Invitations have no deadline, so the query has them last.

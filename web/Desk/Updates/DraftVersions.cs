@@ -82,7 +82,7 @@ internal sealed class DraftVersions(IGrainFactory grains) : IWrittenTogether
                                 {
                                     Expected = expected,
                                 },
-                                new(texts, null, null, null, null),
+                                new(texts, Topics: null, Tags: null, Networks: null, Invite: null),
                                 cancellation
                             )
                         ).Refusal

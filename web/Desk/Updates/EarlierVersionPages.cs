@@ -115,7 +115,13 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
         if (request.Button == Back)
         {
             // No centre's name stands under a text that it did not accept, so the others are asked about this one.
-            UpdateChange change = new(found.Version.Content.Texts, null, null, null, null)
+            UpdateChange change = new(
+                found.Version.Content.Texts,
+                Topics: null,
+                Tags: null,
+                Networks: null,
+                Invite: null
+            )
             {
                 Kind = UpdateChangeKind.NewContent,
                 Pictures = await RemainingPictures(request, found.Version.Content, cancellation),

@@ -104,10 +104,10 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
     {
         var groups = await Task.WhenAll(
             new[] { UpdateStatus.Planned, UpdateStatus.Draft, UpdateStatus.Published }.Select(status =>
-                Group(request, new(request.Organisation, status, null, null), null, cancellation)
+                Group(request, new(request.Organisation, status, Words: null, Update: null), null, cancellation)
             )
         );
-        return new("", null, [.. groups.Where(group => !group.Items.IsEmpty)], null);
+        return new("", Status: null, [.. groups.Where(group => !group.Items.IsEmpty)], Older: null);
     }
 
     private async Task<UpdateListModel> Page(
@@ -117,7 +117,12 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
         CancellationToken cancellation
     )
     {
-        var group = await Group(request, new(request.Organisation, status, null, null), before, cancellation);
+        var group = await Group(
+            request,
+            new(request.Organisation, status, Words: null, Update: null),
+            before,
+            cancellation
+        );
         return new(
             "",
             status,

@@ -160,7 +160,10 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
             return DeskResponse.To($"{request.At.Home}/saker");
         }
 
-        UpdateDraft copy = new(request.Organisation, new([], [], [], []), Invite: []) { CopyOf = update.Id };
+        UpdateDraft copy = new(request.Organisation, new(Texts: [], Topics: [], Tags: [], Networks: []), Invite: [])
+        {
+            CopyOf = update.Id,
+        };
         var id = request.Made<UpdateId>("upd");
         var drafted = await grains.Update(id).Draft(request.Command(), copy, cancellation);
         return drafted.Succeeded

@@ -29,7 +29,7 @@ internal static class UpdateForm
     public static Form<UpdateContent> Of(DeskRequest typed, UpdateView? saved, NetworkChoice networks)
     {
         var (content, words, isOut) = (
-            saved?.Content ?? new([], [], [], []),
+            saved?.Content ?? new(Texts: [], Topics: [], Tags: [], Networks: []),
             typed.At.Words,
             saved?.State == UpdateState.Published
         );

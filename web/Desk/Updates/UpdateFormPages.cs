@@ -281,7 +281,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     /// <summary>What differs from the stored update. The rest is left out, so that it is not checked again.</summary>
     private static UpdateChange ChangeIn(DeskRequest request, UpdateContent typed, UpdateView? saved)
     {
-        var stored = saved?.Content ?? new([], [], [], []);
+        var stored = saved?.Content ?? new(Texts: [], Topics: [], Tags: [], Networks: []);
         var asked = request.Centres("spor").Except([request.Organisation, .. saved?.Centres.Select(it => it.Id) ?? []]);
         return new(
             Changed(it => it.Texts),

@@ -129,9 +129,9 @@ internal sealed record ActivityReport(
             [
                 Title(2, "changes", Says.Changes),
                 new Listing(
-                    false,
+                    Ordered: false,
                     1,
-                    false,
+                    Loose: false,
                     [
                         .. Shapes.Select(shape =>
                             ImmutableArray.Create<Block>(

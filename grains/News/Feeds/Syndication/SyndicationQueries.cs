@@ -163,6 +163,6 @@ internal sealed class SyndicationQueries(
         ArchiveLink? Archive = null
     )
     {
-        public static RecentChanges None { get; } = new([], []);
+        public static RecentChanges None { get; } = new(Rows: [], Gone: []);
     }
 }

@@ -12,7 +12,7 @@ internal sealed record BlockLayout(int Right, int? Quoted, int Depth, int? Numbe
     /// <summary>The maximum indentation: half the page, so that deeply nested blocks stay readable.</summary>
     private const int MostRight = 4_500;
 
-    public static BlockLayout Outside { get; } = new(0, null, 0, null, false, false);
+    public static BlockLayout Outside { get; } = new(0, Quoted: null, 0, Number: null, Ordered: false, Tight: false);
 
     public BlockLayout Further(int step) => this with { Right = Math.Min(Right + step, MostRight) };
 

@@ -19,6 +19,6 @@ internal static class ContentsList
             i += 1 + below.Length;
         }
 
-        return items.Count == 0 ? null : new Listing(false, 1, false, items.ToImmutable());
+        return items.Count == 0 ? null : new Listing(Ordered: false, 1, Loose: false, items.ToImmutable());
     }
 }

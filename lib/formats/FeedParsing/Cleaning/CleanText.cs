@@ -20,7 +20,7 @@ internal sealed record CleanText(
     ImmutableArray<TextBlock> Descriptions
 )
 {
-    private static readonly CleanText nothing = new("", "", [], []);
+    private static readonly CleanText nothing = new("", "", Pictures: [], Descriptions: []);
 
     /// <summary>In characters of HTML. The rest of a longer text is ignored.</summary>
     private const int Longest = 400_000;

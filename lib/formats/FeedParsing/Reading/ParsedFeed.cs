@@ -69,7 +69,7 @@ internal sealed record FeedRhythm(
     ImmutableArray<DayOfWeek> SkipDays
 )
 {
-    public static FeedRhythm None { get; } = new(null, [], []);
+    public static FeedRhythm None { get; } = new(AtMostEvery: null, SkipHours: [], SkipDays: []);
 }
 
 /// <summary>A feed that an HTML page links to.</summary>

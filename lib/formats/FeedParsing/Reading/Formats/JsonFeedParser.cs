@@ -135,7 +135,7 @@ internal static class JsonFeedParser
         var pictures = new[] { item.Text("image"), item.Text("banner_image") }
             .Select(it => Addresses.Whole(it, reading.Address, reading.Flaws))
             .OfType<string>()
-            .Select(it => new FeedMedia(it, null, null, true, null));
+            .Select(it => new FeedMedia(it, Type: null, Length: null, IsImage: true, Title: null));
         var files = item.Listed("attachments")
             .Select(json =>
                 Addresses.Whole(json.Text("url"), reading.Address, reading.Flaws) is { } address

@@ -8,7 +8,10 @@ internal sealed class ElementTree(FlawList flaws)
 
     private const int MostElements = 500_000;
 
-    private readonly List<(Element Element, string Tag)> _open = [(new Element(null, "", "", []), "")];
+    private readonly List<(Element Element, string Tag)> _open =
+    [
+        (new Element(parent: null, "", "", attributes: []), ""),
+    ];
     private readonly Dictionary<string, int> _openTags = new(StringComparer.Ordinal);
 
     /// <summary>The number of open elements beyond the maximum depth, by tag.</summary>

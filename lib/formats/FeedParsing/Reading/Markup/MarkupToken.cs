@@ -19,9 +19,9 @@ internal readonly record struct MarkupToken(
     bool IsEmpty
 )
 {
-    public static MarkupToken Text(string text) => new(MarkupKind.Text, text, [], false);
+    public static MarkupToken Text(string text) => new(MarkupKind.Text, text, Attributes: [], IsEmpty: false);
 
-    public static MarkupToken End(string name) => new(MarkupKind.End, name, [], false);
+    public static MarkupToken End(string name) => new(MarkupKind.End, name, Attributes: [], IsEmpty: false);
 
     /// <summary>The value of an attribute by its name in lower case.</summary>
     public string? Attribute(string name)
