@@ -69,7 +69,8 @@ internal sealed class OldSiteMiddleware(RequestDelegate next, OldSites old)
 {
     public async Task InvokeAsync(HttpContext http)
     {
-        var (request, hasPage) = (http.Request, http.GetEndpoint() is not null);
+        var request = http.Request;
+        var hasPage = http.GetEndpoint() is not null;
         var slash = http.Features.Get<TrailingSlash>();
         var isAsked =
             (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))

@@ -10,7 +10,8 @@ internal sealed class ProgressBar(string things)
 
     public void Show(long done, long all)
     {
-        var (steps, isWatched) = (Console.IsOutputRedirected ? 10 : Width, !Console.IsOutputRedirected);
+        var steps = Console.IsOutputRedirected ? 10 : Width;
+        var isWatched = !Console.IsOutputRedirected;
         var step = all == 0 ? steps : (int)(done * steps / all);
         if (step == _shown)
         {

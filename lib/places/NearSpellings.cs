@@ -54,11 +54,9 @@ internal static class NearSpellings
     /// <summary>The letters that are wrong, missing, too many, or swapped with the next one (optimal string alignment).</summary>
     private static int Distance(string typed, string name)
     {
-        var (before, last, row) = (
-            new int[name.Length + 1],
-            Enumerable.Range(0, name.Length + 1).ToArray(),
-            new int[name.Length + 1]
-        );
+        var before = new int[name.Length + 1];
+        var last = Enumerable.Range(0, name.Length + 1).ToArray();
+        var row = new int[name.Length + 1];
         for (var i = 1; i <= typed.Length; i++)
         {
             row[0] = i;

@@ -22,7 +22,8 @@ internal sealed record Place(string Name, string Area, double Latitude, double L
     /// <summary>The distance in kilometres as the crow flies (haversine formula).</summary>
     public double DistanceTo(Place other)
     {
-        var (latitude, longitude) = (double.DegreesToRadians(Latitude), double.DegreesToRadians(other.Latitude));
+        var latitude = double.DegreesToRadians(Latitude);
+        var longitude = double.DegreesToRadians(other.Latitude);
         var north = Math.Sin((longitude - latitude) / 2);
         var east = Math.Sin(double.DegreesToRadians(other.Longitude - Longitude) / 2);
         return 2

@@ -119,10 +119,8 @@ internal sealed class PlaceList
         List<PostcodeSeries> series = [];
         foreach (var fields in Lines("places.txt").Select(it => it.Split(';')))
         {
-            var (latitude, longitude) = (
-                double.Parse(fields[2], CultureInfo.InvariantCulture),
-                double.Parse(fields[3], CultureInfo.InvariantCulture)
-            );
+            var latitude = double.Parse(fields[2], CultureInfo.InvariantCulture);
+            var longitude = double.Parse(fields[3], CultureInfo.InvariantCulture);
             Place place = new(fields[0], fields[1], latitude, longitude);
             places.Add(place);
             series.AddRange(

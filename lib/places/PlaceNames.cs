@@ -41,7 +41,8 @@ internal static class PlaceNames
         }
 
         // All of it before its last part: "Mo i Ranna".
-        var (whole, last) = (PlaceSpelling.KeyOf(text), phrases[^1].Key);
+        var whole = PlaceSpelling.KeyOf(text);
+        var last = phrases[^1].Key;
         var resembling = Resembling(whole);
         if (resembling.IsEmpty && match.Places.IsEmpty && last != whole)
         {
@@ -63,7 +64,8 @@ internal static class PlaceNames
 
     private static ImmutableArray<Place> Resembling(string key)
     {
-        var (list, typed) = (PlaceList.All, PlaceSpelling.PlainOf(key));
+        var list = PlaceList.All;
+        var typed = PlaceSpelling.PlainOf(key);
         var near = list
             .Plain.Select(it => (it.Key, it.Place, Wrong: WrongLetters(typed, it.Key, it.Place)))
             .Where(it => it.Wrong is not null)

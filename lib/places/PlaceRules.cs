@@ -89,7 +89,8 @@ internal static class PlaceRules
     /// <summary>Lets later names, areas and the postcode choose between places of the first name. Of two names far apart, the later wins.</summary>
     private static (ImmutableArray<Place> Places, bool Agrees) Narrowed(PlaceTerm[] terms, Postcode? postcode)
     {
-        var (places, agrees) = (terms.First(it => it.Kind == TermKind.Name).Places, true);
+        var places = terms.First(it => it.Kind == TermKind.Name).Places;
+        var agrees = true;
         foreach (var town in terms.Where(it => it.Kind == TermKind.Name).Skip(1))
         {
             var nearest = places
@@ -157,7 +158,8 @@ internal static class PlaceRules
         {
             for (var at = phrase.Terms.Length - 1; at >= 0; at--)
             {
-                var (term, next) = (phrase.Terms[at], phrase.Terms.ElementAtOrDefault(at + 1)?.Key);
+                var term = phrase.Terms[at];
+                var next = phrase.Terms.ElementAtOrDefault(at + 1)?.Key;
                 var isStreet = next is null
                     ? phrase.IsStreet && certainty > Certainty.Possible
                     : PlaceVocabulary.AfterStreetNames.Contains(next);

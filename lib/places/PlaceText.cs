@@ -90,7 +90,8 @@ internal sealed class PlaceText
     private int? TakeName(int at)
     {
         (PlaceTerm Term, int Words)? longest = null;
-        var (key, isCapital) = ("", at > 0 && tokens[at].IsCapital);
+        var key = "";
+        var isCapital = at > 0 && tokens[at].IsCapital;
         for (var next = at; next < Math.Min(at + LongestName, tokens.Count) && tokens[next].IsWord; next++)
         {
             key += tokens[next].Text;

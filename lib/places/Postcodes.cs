@@ -41,7 +41,8 @@ internal sealed class Postcodes
             return null;
         }
 
-        var (before, after) = (series[index], series.ElementAtOrDefault(index + 1));
+        var before = series[index];
+        var after = series.ElementAtOrDefault(index + 1);
         if (code <= before.Last)
         {
             return new(before.Place, IsKnown: true);

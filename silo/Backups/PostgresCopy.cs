@@ -39,7 +39,8 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
     {
         await using var database = Reach(options);
         await OpenInstallation(database, cancellation);
-        var (file, programs) = (Path.Combine(folder, BackupFiles.Postgres), await Programs(database, cancellation));
+        var file = Path.Combine(folder, BackupFiles.Postgres);
+        var programs = await Programs(database, cancellation);
         await PrivateFile.Open(file, FileMode.CreateNew).DisposeAsync();
         var unreadable = await database.Read(unreadableTables, row => row.Text("name"), cancellation);
         return await database.Write(

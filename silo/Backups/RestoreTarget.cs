@@ -110,7 +110,8 @@ internal sealed class RestoreTarget
     /// <summary>True if the first file continues the other, false if the other continues the first, null if they differ.</summary>
     private static bool? IsNewer(string file, string other)
     {
-        var (length, rest) = (new AnchorFile(file).Length(), new AnchorFile(other).Length());
+        var length = new AnchorFile(file).Length();
+        var rest = new AnchorFile(other).Length();
         return !Same(Math.Min(length, rest)) ? null : length >= rest;
 
         bool Same(long common)

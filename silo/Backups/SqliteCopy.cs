@@ -70,7 +70,8 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
         PrivateFolder.Create(scratch);
         try
         {
-            var (file, name) = (Path.Combine(scratch, DataFiles.Sqlite), Guid.NewGuid().ToString("N"));
+            var file = Path.Combine(scratch, DataFiles.Sqlite);
+            var name = Guid.NewGuid().ToString("N");
             await Copy(Path.Combine(backup, DataFiles.Sqlite), file, cancellation);
             arrival.CopyAnchors(scratch);
             if (arrival.JournalKey is { } key)

@@ -48,7 +48,8 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
     {
         var organisers = OrganisersOf(demo, it);
         var grain = grains.Activity(IdOf(it));
-        var (format, seats) = (it.PlannedFormat ?? it.Format, new PoolPlan(it.Seats, []));
+        var format = it.PlannedFormat ?? it.Format;
+        var seats = new PoolPlan(it.Seats, []);
         SeatPlan pools = new(
             format == ActivityFormat.Digital ? null : seats,
             format == ActivityFormat.Physical ? null : PoolPlan.Unlimited,

@@ -42,7 +42,8 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
     private async Task Prepare(DemoFile demo, DemoFile.Consultation hearing, CancellationToken cancellation)
     {
         var grain = GrainOf(hearing);
-        var (lead, centres) = (new OrganisationId(hearing.Lead), DemoSteps.Ids(hearing.Centres));
+        var lead = new OrganisationId(hearing.Lead);
+        var centres = DemoSteps.Ids(hearing.Centres);
         ConsultationProfile profile = new(
             demo.Marked(hearing.Lead, hearing.Title),
             hearing.Issuer,

@@ -54,7 +54,8 @@ internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, Tim
     /// <summary>The event log says which roles the demo itself gave. No request can have such a command id: theirs are digests.</summary>
     private async Task<IEnumerable<OrganisationId>> GrantedByDemo(CancellationToken cancellation)
     {
-        var (stream, step) = ($"person/p:{Person}", DemoSteps.CommandFor(GrantStep, "").Id);
+        var stream = $"person/p:{Person}";
+        var step = DemoSteps.CommandFor(GrantStep, "").Id;
         return await readModel.Query(
             $"SELECT command FROM journal WHERE stream = {stream} AND command LIKE {step + "%"} ORDER BY version",
             row => new OrganisationId(row.Text("command")[step.Length..]),

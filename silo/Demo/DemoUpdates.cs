@@ -38,7 +38,8 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
 
     private async Task Draft(DemoFile demo, DemoFile.Update update, string folder, CancellationToken cancellation)
     {
-        var (id, owner) = (IdOf(update), new OrganisationId(update.Owner));
+        var id = IdOf(update);
+        var owner = new OrganisationId(update.Owner);
         UpdateContent content = new(
             demo.TextsOf(update.Owner, new(update.Language, update.Title, update.Summary), update.English),
             [.. update.Topics ?? []],

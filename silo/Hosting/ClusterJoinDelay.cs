@@ -55,11 +55,9 @@ internal sealed class ClusterJoinDelay(
     /// </summary>
     private async Task ForgetLaterSelf()
     {
-        var (address, port, generation) = (
-            settings.Cluster!.Address.ToString(),
-            (long)settings.Cluster.SiloPort,
-            (long)silo.SiloAddress.Generation
-        );
+        var address = settings.Cluster!.Address.ToString();
+        var port = (long)settings.Cluster.SiloPort;
+        var generation = (long)silo.SiloAddress.Generation;
         await database.Write(async session =>
         {
             await session.Execute(

@@ -25,10 +25,8 @@ internal sealed class MoveComparison(IDatabase source, IDatabase target)
         ImmutableArray<object?> after = [];
         for (long rows = 0; ; )
         {
-            var (here, there) = (
-                await table.Next(source, after, cancellation),
-                await table.Next(target, after, cancellation)
-            );
+            var here = await table.Next(source, after, cancellation);
+            var there = await table.Next(target, after, cancellation);
             for (var i = 0; i < Math.Max(here.Length, there.Length); i++)
             {
                 var row = Hash(here.ElementAtOrDefault(i));

@@ -40,7 +40,8 @@ internal sealed class MoveFolder
             var name in files.Where(it => File.Exists(Path.Combine(_from, it)) && !File.Exists(Path.Combine(_to, it)))
         )
         {
-            var (part, whole) = (PrivateFile.Part(Path.Combine(_to, name)), Path.Combine(_to, name));
+            var part = PrivateFile.Part(Path.Combine(_to, name));
+            var whole = Path.Combine(_to, name);
             File.Copy(Path.Combine(_from, name), part, overwrite: true);
             PrivateFile.Close(part);
             Durable.Flush(part);

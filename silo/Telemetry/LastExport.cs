@@ -15,10 +15,8 @@ internal sealed class LastExport(IServiceProvider services) : IHostedLifecycleSe
 {
     public Task StoppedAsync(CancellationToken cancellationToken)
     {
-        var (traces, metrics) = (
-            services.GetRequiredService<TracerProvider>(),
-            services.GetRequiredService<MeterProvider>()
-        );
+        var traces = services.GetRequiredService<TracerProvider>();
+        var metrics = services.GetRequiredService<MeterProvider>();
         var logs = services.GetRequiredService<LoggerProvider>();
         var patience = (int)NetworkTelemetry.Timeout.TotalMilliseconds;
         return Task.WhenAll(

@@ -19,7 +19,8 @@ internal static class ListAddresses
         {
             var centre = site.CentreOf(category);
             var tag = centre is null && !ImportedSite.IsNone(category) ? ImportedSite.TagOf(category) : null;
-            var (to, any) = (News(centre ?? site.Owner, tag), News(centre, tag));
+            var to = News(centre ?? site.Owner, tag);
+            var any = News(centre, tag);
             foreach (
                 var path in PathsOf(category.Slug, site.Export)
                     .SelectMany(_ => categories, (path, first) => $"{site.Folder}/{first}/{path}")

@@ -90,7 +90,8 @@ internal sealed partial class Shortcodes
 
     private string Shown(Match command)
     {
-        var (name, given) = (command.Groups["name"].Value, command.Groups["given"].Value);
+        var name = command.Groups["name"].Value;
+        var given = command.Groups["given"].Value;
         if (command.Value is ['[', '[', .. var escaped, ']', ']'])
         {
             return $"[{escaped}]";

@@ -10,7 +10,8 @@ internal static class CentreData
 {
     public static string Of(ShownCentre centre, SiteContext at)
     {
-        var (profile, door) = (centre.Centre.Profile, centre.Doors.Door);
+        var profile = centre.Centre.Profile;
+        var door = centre.Doors.Door;
 
         // A day without hours would mean that it is closed, so those of which nobody knows are left out.
         var known = centre.Doors.Days.Where(day => !day.IsUncertain).SelectMany(HoursOf).ToArray();

@@ -137,7 +137,8 @@ internal sealed class DeskPages(
 
     private async Task<DeskResponse> Refuse(DeskPage page, DeskRequest request)
     {
-        var (by, organisation) = (request.By, request.At.Organisation);
+        var by = request.By;
+        var organisation = request.At.Organisation;
         if (by.Role != Role.None && (by.Organisation == organisation || by.IsOperator))
         {
             return await renderer.Desk<NoAccessPage>(request.At) with { Status = StatusCodes.Status403Forbidden };

@@ -128,7 +128,8 @@ public static class NorwegianDates
     /// <summary>Formats one or more days, e.g. "24.–26. desember"; with a year that is not that of today.</summary>
     public static string Days(DateOnly first, DateOnly last, InterfaceWords words, DateOnly? today = null)
     {
-        var (from, to) = (first.ToDateTime(default), last.ToDateTime(default));
+        var from = first.ToDateTime(default);
+        var to = last.ToDateTime(default);
         var end = Day(to, today?.Year ?? to.Year, words);
         return first == last ? end
             : (from.Year, from.Month) == (to.Year, to.Month) ? $"{Ordinal(from, words)}–{end}"

@@ -15,10 +15,8 @@ public static class FileUrls
     /// <param name="desk">The start page of an organisation's desk, for a URL below it; null for the public one.</param>
     public static string Of(AttachedFile file, string? desk = null)
     {
-        var (name, ending) = (
-            Path.GetFileNameWithoutExtension(file.Name),
-            Path.GetExtension(file.Name).ToLowerInvariant()
-        );
+        var name = Path.GetFileNameWithoutExtension(file.Name);
+        var ending = Path.GetExtension(file.Name).ToLowerInvariant();
         return $"{desk}/filer/{file.Address}/{(SiteLinks.Slug(name) is { Length: > 0 } slug ? slug : "fil")}{ending}";
     }
 

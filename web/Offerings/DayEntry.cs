@@ -29,7 +29,8 @@ public sealed record DayEntry(string Address, string Title, string Language)
     /// <param name="here">The centre that the page is about; null for other pages.</param>
     public static DayEntry Of(Occurrence occurrence, SiteContext at, OrganisationId? here = null)
     {
-        var (note, say) = (at.Words.Why(occurrence), at.Words.Say(occurrence));
+        var note = at.Words.Why(occurrence);
+        var say = at.Words.Say(occurrence);
         if (occurrence.Activity is not { } activity)
         {
             var offering = occurrence.Offering!;

@@ -30,7 +30,8 @@ internal static class OfferingsOnPages
     /// </summary>
     public static string? WhereIn(this OfferingView offering, SiteContext at, OrganisationId? here = null)
     {
-        var (centre, place) = (at.NameOf(offering.Owner), offering.Facts.Place);
+        var centre = at.NameOf(offering.Owner);
+        var place = offering.Facts.Place;
         if (place.Town is not { } town)
         {
             var way = place.Venue ?? at.Words.OnlineOrByTelephone;

@@ -39,7 +39,8 @@ internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
     /// <param name="now">The current time.</param>
     public Task<SitePage> Render(DoorCopy copy, string path, PageQuery query, string host, DateTimeOffset now)
     {
-        var ((words, here), known) = (Site.Split(path), copy.Directory);
+        var (words, here) = Site.Split(path);
+        var known = copy.Directory;
         SiteContext at = new(words, host, here, now)
         {
             Chosen = query.Chosen,

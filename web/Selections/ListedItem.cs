@@ -43,7 +43,8 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
 
     public static ListedItem Of(Occurrence occurrence, SiteContext at)
     {
-        var (item, entry) = (AgendaItem.Of(occurrence, at), DayEntry.Of(occurrence, at));
+        var item = AgendaItem.Of(occurrence, at);
+        var entry = DayEntry.Of(occurrence, at);
         return new($"agenda/{occurrence.Id}", item.Title, item.Text, item.Address)
         {
             RssKey = item.Key,
@@ -77,7 +78,8 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
     /// <summary>The title has the dates, because many websites show only titles.</summary>
     public static ListedItem Of(CurrentConsultation open, SiteContext at)
     {
-        var (id, profile) = (open.Consultation.Id, open.Consultation.Profile);
+        var id = open.Consultation.Id;
+        var profile = open.Consultation.Profile;
         var dates = at.Words.DatesOf(open.Consultation, at);
         return new(
             $"consultations/{id}",

@@ -36,7 +36,8 @@ internal sealed class NewsArchive(IGrainFactory grains, PageRenderer renderer) :
 
     public async Task<Outcome<SitePage>> List(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
-        var (words, choice) = (at.Words, ChoiceOf(query));
+        var words = at.Words;
+        var choice = ChoiceOf(query);
         UpdateCursor? before = query.BeforeUpdate is { } place ? new(place.Dated, place.Id) : null;
         FeedPage found = new(Entries: [], Next: null, Version: null, Pinned: []);
         if (choice.Reader.Errors.Count == 0)

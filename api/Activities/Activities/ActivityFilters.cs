@@ -117,7 +117,8 @@ internal sealed record RegistrationListFilter(RegistrationState? State, Page Pag
     public static ValueTask<RegistrationListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var (state, page) = (query.Word<RegistrationState>("state"), query.Page());
+        var state = query.Word<RegistrationState>("state");
+        var page = query.Page();
         return new(
             new RegistrationListFilter(state, page, RegistrationId.TryFrom(page.After, out var after) ? after : null)
         );

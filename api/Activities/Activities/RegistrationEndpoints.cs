@@ -105,7 +105,8 @@ internal static class RegistrationEndpoints
             return begun.Refusal.ToProblem();
         }
 
-        var (idsMoved, isReplayed) = (false, begun.Replayed);
+        var idsMoved = false;
+        var isReplayed = begun.Replayed;
         var results = ImmutableArray.CreateBuilder<RegistrationResult>();
         foreach (var (i, sent) in write.Body.Registrations.Index())
         {

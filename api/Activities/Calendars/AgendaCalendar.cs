@@ -111,7 +111,8 @@ internal static class AgendaCalendar
     /// <summary>Many calendars show no URL, so the description has it too.</summary>
     private static CalendarEntry EntryOf(Occurrence occurrence, SiteContext at)
     {
-        var (day, place) = (DayEntry.Of(occurrence, at), occurrence.Place);
+        var day = DayEntry.Of(occurrence, at);
+        var place = occurrence.Place;
         var url = at.Host + day.Address;
         string?[] lines =
         [

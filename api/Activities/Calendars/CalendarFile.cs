@@ -125,7 +125,8 @@ internal static class CalendarFile
     private static string DurationOf(TimeSpan time)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(time, TimeSpan.FromSeconds(1));
-        var (seconds, invariant) = ((long)time.TotalSeconds, CultureInfo.InvariantCulture);
+        var seconds = (long)time.TotalSeconds;
+        var invariant = CultureInfo.InvariantCulture;
         return seconds % 3600 == 0 ? string.Create(invariant, $"PT{seconds / 3600}H")
             : seconds % 60 == 0 ? string.Create(invariant, $"PT{seconds / 60}M")
             : string.Create(invariant, $"PT{seconds}S");

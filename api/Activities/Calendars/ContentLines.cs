@@ -59,7 +59,8 @@ internal sealed class ContentLines
 
     private void Fold(string line)
     {
-        var (begins, octets) = (0, 0);
+        var begins = 0;
+        var octets = 0;
         for (int at = 0, length; at < line.Length; at += length)
         {
             length = PieceAt(line, at);

@@ -125,7 +125,9 @@ internal sealed class EvaluationEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var (evaluation, command, body) = (grains.Evaluation(id), write.Command with { Expected = null }, write.Body);
+        var evaluation = grains.Evaluation(id);
+        var command = write.Command with { Expected = null };
+        var body = write.Body;
         var outcome = body.Words is { } words
             ? await evaluation.RedactWords(command, body.Text ?? "", words, body.Reason, cancellation)
             : await evaluation.Redact(command, body.Text, body.Reason, cancellation);

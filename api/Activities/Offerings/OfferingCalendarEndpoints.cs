@@ -118,7 +118,8 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
         OccurrenceState state
     )
     {
-        var (offering, place) = (calendar.Offering, calendar.Offering.Facts.Place);
+        var offering = calendar.Offering;
+        var place = calendar.Offering.Facts.Place;
         return new CalendarEntry(
             Uid: $"{offering.Id}-{part}@offerings.network-backend",
             Sequence: CalendarEntry.SequenceAt(calendar.Modified),

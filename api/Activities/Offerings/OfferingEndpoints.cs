@@ -106,7 +106,8 @@ internal sealed class OfferingEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var (id, body) = (write.Made<OfferingId>("off"), write.Body);
+        var id = write.Made<OfferingId>("off");
+        var body = write.Body;
         if (body is { Audience: Audience.Public, ShownIn: null, Networks.IsEmpty: false })
         {
             // Earlier releases ignored the field here, so a network that the centre is not in must not fail the request.
@@ -138,7 +139,9 @@ internal sealed class OfferingEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var (offering, body, command) = (grains.Offering(id), write.Body, write.Command);
+        var offering = grains.Offering(id);
+        var body = write.Body;
+        var command = write.Command;
         var stored = body is { Id: null, Owner: null, State: null }
             ? null
             : (await offering.Get(command.By, cancellation)).Value;

@@ -262,7 +262,8 @@ internal sealed partial record OfferingResponse(
 
     public static OfferingResponse Of(OfferingView view)
     {
-        var (facts, week) = (view.Facts, view.Facts.Times);
+        var facts = view.Facts;
+        var week = view.Facts.Times;
         return new OfferingResponse(
             view.Id,
             view.State,

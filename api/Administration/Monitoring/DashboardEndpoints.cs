@@ -32,7 +32,8 @@ internal static class DashboardEndpoints
         var handlers = DashboardRoutes.All(routes.ServiceProvider);
         foreach (var pattern in DashboardRoutes.Allowed)
         {
-            var (handler, isOfOneSilo) = (handlers[pattern], DashboardRoutes.OfOneSilo.Contains(pattern));
+            var handler = handlers[pattern];
+            var isOfOneSilo = DashboardRoutes.OfOneSilo.Contains(pattern);
             group.MapGet(pattern, http => Pass(http, handler, isOfOneSilo));
         }
     }

@@ -32,12 +32,10 @@ internal sealed record ConsultationListFilter(
     public static ValueTask<ConsultationListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var (state, selection, url, reference) = (
-            query.Word<ConsultationState>("state"),
-            query.Selection(rules),
-            query.Text("url", LongestUrl),
-            query.Text("reference", LongestReference)
-        );
+        var state = query.Word<ConsultationState>("state");
+        var selection = query.Selection(rules);
+        var url = query.Text("url", LongestUrl);
+        var reference = query.Text("reference", LongestReference);
         var page = query.Page();
         return new(
             new ConsultationListFilter(state, selection, page, Place(page.After)) { Url = url, Reference = reference }

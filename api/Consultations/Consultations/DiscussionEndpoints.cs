@@ -42,7 +42,8 @@ internal sealed record DifferenceFilter(int? From, int? To, Problem? Problem)
     public static ValueTask<DifferenceFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var (from, to) = (query.Number("from"), query.Number("to"));
+        var from = query.Number("from");
+        var to = query.Number("to");
         return new(new DifferenceFilter(from, to, query.Problem));
     }
 

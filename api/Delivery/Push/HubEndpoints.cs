@@ -89,11 +89,9 @@ internal sealed class HubEndpoints : IEndpoints
     private static async Task<IResult> Answer(string source, string token, HttpContext http, IGrainFactory grains)
     {
         var query = http.Request.Query;
-        var (mode, topic, challenge) = (
-            query["hub.mode"].ToString(),
-            query["hub.topic"].ToString(),
-            query["hub.challenge"].ToString()
-        );
+        var mode = query["hub.mode"].ToString();
+        var topic = query["hub.topic"].ToString();
+        var challenge = query["hub.challenge"].ToString();
         var lease = long.TryParse(
             query["hub.lease_seconds"],
             NumberStyles.None,

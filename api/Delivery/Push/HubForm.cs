@@ -60,8 +60,11 @@ internal sealed record HubForm(string Topic, string Callback, bool Subscribes, T
 
     private static HubForm Of(Dictionary<string, StringValues> form)
     {
-        var (mode, topic, callback) = (One(form, "hub.mode"), One(form, "hub.topic"), One(form, "hub.callback"));
-        var (lease, secret) = (One(form, "hub.lease_seconds"), One(form, "hub.secret"));
+        var mode = One(form, "hub.mode");
+        var topic = One(form, "hub.topic");
+        var callback = One(form, "hub.callback");
+        var lease = One(form, "hub.lease_seconds");
+        var secret = One(form, "hub.secret");
         long seconds = 0;
         return mode is not ("subscribe" or "unsubscribe") ? Refused(NoMode)
             : topic is null || topic.Length > LongestAddress ? Refused(Topics.NotHere)

@@ -113,7 +113,8 @@ internal static class ErrorPage
             return false;
         }
 
-        var (page, document) = (0.0, 0.0);
+        var page = 0.0;
+        var document = 0.0;
         foreach (var range in ranges)
         {
             var quality = range.Quality ?? 1;

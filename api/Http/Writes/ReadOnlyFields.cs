@@ -13,7 +13,8 @@ internal sealed class ReadOnlyFields
 
     public ReadOnlyFields(Type request, Type response)
     {
-        var (written, read) = (ItemType(request), ItemType(response));
+        var written = ItemType(request);
+        var read = ItemType(response);
         if (written.Kind != JsonTypeInfoKind.Object || read.Kind != JsonTypeInfoKind.Object || written == read)
         {
             return;

@@ -19,7 +19,8 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
 
     public async Task Send(HttpContext http)
     {
-        var (request, response) = (http.Request.Headers, http.Response);
+        var request = http.Request.Headers;
+        var response = http.Response;
         EntityTag tag = new($"\"{file.Hash[..24]}\"");
         SecurityHeaders.WriteForDocument(http);
         response.Headers.ETag = tag.Value;
@@ -47,7 +48,8 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
             return;
         }
 
-        var (from, to) = (0L, file.Length);
+        var from = 0L;
+        var to = file.Length;
         if (
             request.Range.Count == 1
             && (request.IfRange.Count == 0 || request.IfRange == tag.Value)
@@ -99,7 +101,8 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
     {
         while (from < to && !http.RequestAborted.IsCancellationRequested)
         {
-            var (number, skipped) = ((int)(from / FileParts.Size), (int)(from % FileParts.Size));
+            var number = (int)(from / FileParts.Size);
+            var skipped = (int)(from % FileParts.Size);
             var part = await grains.FileQueries.Part(file.Id, number, http.RequestAborted);
             if (part.Length <= skipped)
             {

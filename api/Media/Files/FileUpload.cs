@@ -41,11 +41,9 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
     {
         var request = http.Request;
         QueryReader query = new(http);
-        var (owner, replaces, name) = (
-            query.Id<OrganisationId>("owner"),
-            query.Id<FileId>("replaces"),
-            query.Text("name", FileIntake.LongestName)
-        );
+        var owner = query.Id<OrganisationId>("owner");
+        var replaces = query.Id<FileId>("replaces");
+        var name = query.Text("name", FileIntake.LongestName);
         var externalId = query.Text("externalId", PictureUpload.LongestExternalId);
         if (!IdempotencyKey.TryRead(request.Headers[IdempotencyKey.Header], out var key))
         {

@@ -73,7 +73,8 @@ internal sealed class StreamEndpoints : IEndpoints
     private static async Task<IResult> Follow(string name, FeedStreamFilter filter, HttpContext http)
     {
         var services = http.RequestServices;
-        var (grains, caller) = (services.GetRequiredService<IGrainFactory>(), http.Caller());
+        var grains = services.GetRequiredService<IGrainFactory>();
+        var caller = http.Caller();
         if (!FeedId.TryFrom(name, out var feed) || !await grains.FeedQueries.MayRead(caller, feed, http.RequestAborted))
         {
             return FeedEndpoints.NotFound;

@@ -135,7 +135,9 @@ internal sealed class DoorEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var (now, place, centres) = (clock.GetUtcNow(), filter.Selection.Place, filter.Selection.Centres);
+        var now = clock.GetUtcNow();
+        var place = filter.Selection.Place;
+        var centres = filter.Selection.Centres;
         var (near, doors) = await DoorsAt(now);
         if (place is not null && near is null)
         {

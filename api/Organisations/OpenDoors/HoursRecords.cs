@@ -83,7 +83,8 @@ internal sealed partial record HoursResponse(
 
     private static HoursResponse Of(HoursView view)
     {
-        var (hours, week) = (view.Hours, view.Hours.Week);
+        var hours = view.Hours;
+        var week = view.Hours.Week;
         return new HoursResponse(
             Times: [.. week.Times.Select(WeeklyTimeRecord.From)],
             From: Day(week.From),

@@ -43,7 +43,8 @@ internal sealed partial class OutagePages(
     /// <param name="find">Finds the real answer. Its token is cancelled when nobody waits for it any more.</param>
     public async Task<IResult?> Await(HttpContext http, DoorCopy copy, Func<CancellationToken, Task<IResult>> find)
     {
-        var (kind, started) = ((int)CopiedPages.KindOf(copy, http.Request.Path.Value!)!, clock.GetTimestamp());
+        var kind = (int)CopiedPages.KindOf(copy, http.Request.Path.Value!)!;
+        var started = clock.GetTimestamp();
         using var waiting = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted);
         var real = find(waiting.Token);
         try

@@ -47,7 +47,8 @@ internal sealed partial class OutageProbe(
 
     private async Task<ProbeAnswer> Call()
     {
-        var (asked, started) = (clock.GetUtcNow(), clock.GetTimestamp());
+        var asked = clock.GetUtcNow();
+        var started = clock.GetTimestamp();
         using CancellationTokenSource timeout = new(options.Outages.ForProbe + grace, clock);
         var change = await directory.LastChange(timeout.Token).WaitAsync(timeout.Token);
         return new(change, asked, clock.GetElapsedTime(started));

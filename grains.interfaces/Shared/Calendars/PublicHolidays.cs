@@ -61,7 +61,8 @@ public static class PublicHolidays
     /// <summary>Easter Sunday in the Gregorian calendar (Oudin, 1940).</summary>
     public static DateOnly EasterOf(int year)
     {
-        var (golden, century) = (year % 19, year / 100);
+        var golden = year % 19;
+        var century = year / 100;
         var epact = (century - (century / 4) - (((8 * century) + 13) / 25) + (19 * golden) + 15) % 30;
         var fullMoon = epact - (epact / 28 * (1 - (29 / (epact + 1) * ((21 - golden) / 11))));
         var weekday = (year + (year / 4) + fullMoon + 2 - century + (century / 4)) % 7;

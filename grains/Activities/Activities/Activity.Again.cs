@@ -34,10 +34,8 @@ internal sealed partial record Activity
             return (null, ActivityRefusals.NoTime);
         }
 
-        var (owner, profile) = (
-            again.Owner ?? (Organisers.Any(it => it == by.Organisation) ? by.Organisation!.Value : Owner),
-            Facts!.Profile
-        );
+        var owner = again.Owner ?? (Organisers.Any(it => it == by.Organisation) ? by.Organisation!.Value : Owner);
+        var profile = Facts!.Profile;
         profile = profile with { Url = null, SignUpUrl = null, Funding = FundingStatus.NotNeeded };
         // Members agreed to this activity only, and so did a centre that lends its house to a member.
         profile = profile with

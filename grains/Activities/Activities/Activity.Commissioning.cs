@@ -36,7 +36,8 @@ internal sealed partial record Activity
     /// </summary>
     private Refusal? CannotChangeService(ActivityProfile profile, DateTimeOffset now)
     {
-        var (before, after) = (Commissioners.ToHashSet(), With(PartnerRole.Commissioner, profile).ToHashSet());
+        var before = Commissioners.ToHashSet();
+        var after = With(PartnerRole.Commissioner, profile).ToHashSet();
         return !before.IsSubsetOf(after) && !Seats.All.IsEmpty ? ActivityRefusals.CommissionerStays
             : !after.IsSubsetOf(before) && Schedule.HasBegun(now) ? ActivityRefusals.AlreadyBegun
             : null;

@@ -344,7 +344,8 @@ internal sealed partial record Activity
     /// <param name="now">The current time.</param>
     private SeatAllocation Rehoused(SeatAllocation given, bool moved, bool asksAgain, DateTimeOffset now)
     {
-        var (giving, until) = (Giving(now), ChooseBy(now));
+        var giving = Giving(now);
+        var until = ChooseBy(now);
         var attended = given.Seats.All.Values.Where(it =>
             it.State == RegistrationState.Attended || it.LeftAfterAttending
         );
@@ -425,7 +426,8 @@ internal sealed partial record Activity
         DateTimeOffset? sharesEnd
     )
     {
-        var (physical, digital) = (Seats.Physical?.Plan, Seats.Digital?.Plan);
+        var physical = Seats.Physical?.Plan;
+        var digital = Seats.Digital?.Plan;
         if (halts)
         {
             return change is { Physical: null, Digital: null }

@@ -36,10 +36,8 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
     public static ActivityView View(IRow row, Caller by)
     {
         OrganisationId owner = new(row.Text("owner"));
-        var (facts, others) = (
-            JournalJson.Read<ActivityFacts>(row.Text("facts")),
-            JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others"))
-        );
+        var facts = JournalJson.Read<ActivityFacts>(row.Text("facts"));
+        var others = JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others"));
         var members = JournalJson.Read<ImmutableArray<CentreConsent>>(row.TextOrNull("members") ?? "[]");
         var isFull = by.MayReadFor(owner) || others.Parties.Concat(members.Parties).Any(by.MayReadFor);
         return new(

@@ -30,7 +30,8 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
 
     public IEnumerable<Removal> In(Transition<Activity, ActivityEvent> change)
     {
-        var (before, after) = (change.Before, change.After);
+        var before = change.Before;
+        var after = change.After;
         var cancellations =
             from seat in change.Events.OfType<SeatsChanged>().SelectMany(it => it.Changes)
             where seat is { State: RegistrationState.Cancelled, Cause: SeatCause.Withdrawal or SeatCause.Removal }
@@ -112,7 +113,8 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
     /// <summary>True if people who trust the earlier plan come at the wrong time, or to the wrong place.</summary>
     private static bool HasMoved(Transition<Activity, ActivityEvent> change)
     {
-        var (before, after) = (change.Before, change.After);
+        var before = change.Before;
+        var after = change.After;
         if (!before.IsPublic || before.Revision == after.Revision)
         {
             return false;

@@ -104,7 +104,8 @@ internal static class ActivityRows
 
     private static IEnumerable<Statement> Labels(AppliedEvent<Activity, ActivityEvent> applied)
     {
-        var (was, now) = (LabelsOf(applied.Before), LabelsOf(applied.After));
+        var was = LabelsOf(applied.Before);
+        var now = LabelsOf(applied.After);
         return was.SetEquals(now)
             ? []
             :
@@ -158,7 +159,8 @@ internal static class ActivityRows
 
     private static IEnumerable<Statement> Mentioned(AppliedEvent<Activity, ActivityEvent> happened)
     {
-        var (before, after) = (happened.Before, happened.After);
+        var before = happened.Before;
+        var after = happened.After;
         if (
             happened.Change is Registered or SeatsChanged
             || (before.Mentions == after.Mentions && before.Mentioned.SequenceEqual(after.Mentioned))

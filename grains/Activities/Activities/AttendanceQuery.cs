@@ -12,7 +12,8 @@ internal sealed class AttendanceQuery
 {
     public AttendanceQuery(AttendanceFilter filter)
     {
-        var (from, to) = (filter.Selection.From, filter.Selection.To);
+        var from = filter.Selection.From;
+        var to = filter.Selection.To;
         Conditions where = new(
             ("year >=", YearOf(from)),
             ("year <=", YearOf(to)),

@@ -29,7 +29,8 @@ internal static class AttendanceRows
 
     private static Statement Row(string id, Activity of, OrganisationId centre, bool isJoint)
     {
-        var (dated, counts) = (ActivityRows.Dated(of.Times), Counts.Of(of));
+        var dated = ActivityRows.Dated(of.Times);
+        var counts = Counts.Of(of);
         return Statement.Of(
             $"""
             INSERT INTO attendance (centre, year, kind, activity, dated, joint, taken_physical, taken_digital, attended_physical, attended_digital)
@@ -60,10 +61,8 @@ internal static class AttendanceRows
         public static Counts Of(Activity of)
         {
             var pools = PoolViews.Of(of).ToDictionary(it => it.Mode);
-            var (physical, digital) = (
-                pools.GetValueOrDefault(AttendanceMode.Physical),
-                pools.GetValueOrDefault(AttendanceMode.Digital)
-            );
+            var physical = pools.GetValueOrDefault(AttendanceMode.Physical);
+            var digital = pools.GetValueOrDefault(AttendanceMode.Digital);
             return new(physical?.Taken ?? 0, digital?.Taken ?? 0, physical?.Attended ?? 0, digital?.Attended ?? 0);
         }
     }

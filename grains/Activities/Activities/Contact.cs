@@ -81,7 +81,8 @@ internal static class Contact
     /// </summary>
     public static bool IsSamePerson(RegistrantDetails one, RegistrantDetails other)
     {
-        var (first, second) = (Words(one.Name), Words(other.Name));
+        var first = Words(one.Name);
+        var second = Words(other.Name);
         return first.IsSubsetOf(second) || second.IsSubsetOf(first);
     }
 

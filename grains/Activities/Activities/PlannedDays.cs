@@ -33,7 +33,8 @@ internal static class PlannedDays
     /// <summary>The day to which a time belongs, of an activity that began at another.</summary>
     public static DateOnly Of(DateTimeOffset time, DateTimeOffset starts)
     {
-        var (day, first) = (DateOnly.FromDateTime(Oslo.Local(time).DateTime - ActivityView.Night), Oslo.DayOf(starts));
+        var day = DateOnly.FromDateTime(Oslo.Local(time).DateTime - ActivityView.Night);
+        var first = Oslo.DayOf(starts);
         return day < first ? first : day;
     }
 

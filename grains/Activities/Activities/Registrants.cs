@@ -609,11 +609,9 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
 
     private static SignUpAnswers? Answers(IRow row)
     {
-        var (food, overnight, transport) = (
-            row.TextOrNull("food"),
-            row.TextOrNull("overnight"),
-            row.TextOrNull("transport")
-        );
+        var food = row.TextOrNull("food");
+        var overnight = row.TextOrNull("overnight");
+        var transport = row.TextOrNull("transport");
         return (food ?? overnight ?? transport) is null
             ? null
             : new(food, overnight is null ? null : overnight == Yes, transport);

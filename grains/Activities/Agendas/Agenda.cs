@@ -28,7 +28,8 @@ internal static class Agenda
         DateTimeOffset now
     )
     {
-        var (begins, ends) = (period.Begins, period.Ends);
+        var begins = period.Begins;
+        var ends = period.Ends;
         var days = activities
             .Where(it => it.Starts < ends && it.Ends >= begins)
             .SelectMany(it => ActivityOccurrences.Of(it, now))

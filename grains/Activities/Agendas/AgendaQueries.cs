@@ -112,7 +112,8 @@ internal sealed class AgendaQueries(
 
     public async Task<ImmutableArray<OfferingCalendar>> Calendar(OrganisationId centre, CancellationToken cancellation)
     {
-        var (sources, now) = (await copy.Current(cancellation), clock.GetUtcNow());
+        var sources = await copy.Current(cancellation);
+        var now = clock.GetUtcNow();
         return
         [
             .. sources

@@ -24,10 +24,8 @@ internal sealed class AgendaSources
     )
     {
         Directory = new(houses, now => WalkIns.At(this, now));
-        var (knownOfferings, knownActivities) = (
-            earlier?.Offerings.ToDictionary(it => it.View.Id),
-            earlier?.Activities.ToDictionary(it => it.View.Id)
-        );
+        var knownOfferings = earlier?.Offerings.ToDictionary(it => it.View.Id);
+        var knownActivities = earlier?.Activities.ToDictionary(it => it.View.Id);
         bool IsSame(OrganisationId centre) =>
             ReferenceEquals(Houses.GetValueOrDefault(centre), earlier?.Houses.GetValueOrDefault(centre));
         Offerings =

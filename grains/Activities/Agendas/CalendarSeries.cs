@@ -22,7 +22,8 @@ internal static class CalendarSeries
         DateTimeOffset now
     )
     {
-        var (view, today) = (offering.View, Oslo.DayOf(now));
+        var view = offering.View;
+        var today = Oslo.DayOf(now);
         var state = offering.IsInDoubt(today) || view.IsHouseDeclined ? OccurrenceState.RingFirst : OccurrenceState.On;
         if (view.State != OfferingState.Published)
         {
@@ -84,10 +85,8 @@ internal static class CalendarSeries
             return null;
         }
 
-        var (without, differing) = (
-            ImmutableArray.CreateBuilder<DateTimeOffset>(),
-            ImmutableArray.CreateBuilder<Occurrence>()
-        );
+        var without = ImmutableArray.CreateBuilder<DateTimeOffset>();
+        var differing = ImmutableArray.CreateBuilder<Occurrence>();
         var dates = Array.ConvertAll(days, it => WeeklyDates.InstantsOf(it, time.TimeOfDay));
         foreach (var date in dates)
         {

@@ -26,7 +26,8 @@ internal sealed class PlacedOffering
     /// <param name="house">The centre whose house it names, or else its own; null if that has been closed for good.</param>
     public PlacedOffering(OfferingView view, House? house)
     {
-        var (place, times) = (view.Facts.Place, view.Facts.Times);
+        var place = view.Facts.Place;
+        var times = view.Facts.Times;
         (View, House) = (view, house);
         OnMap = place.Town is null ? null : Premises.Locate(house, place.Town, place.Address);
         IsAtCentre = place.Location is { } said
@@ -108,7 +109,8 @@ internal static class OfferingOccurrences
     /// <summary>The dates that start on a day. One that is cancelled is among them; a public holiday has none.</summary>
     public static IEnumerable<Occurrence> On(PlacedOffering offering, DateOnly day, DateOnly today)
     {
-        var (view, week) = (offering.View, offering.View.Facts.Times);
+        var view = offering.View;
+        var week = offering.View.Facts.Times;
         var planned = week.On(day);
         var isCalledOff = planned is { Exception.IsClosing: true, Holiday: null };
         foreach (var (number, time) in (isCalledOff ? week.Usual(day) : planned.Times).Index())

@@ -41,7 +41,8 @@ internal sealed class SelectedAgenda(
     /// <summary>The occurrences after a cursor, earliest first.</summary>
     public AgendaPage Page(AgendaCursor? after, int limit)
     {
-        var (offerings, activities) = (Offerings(), Activities());
+        var offerings = Offerings();
+        var activities = Activities();
         var found = selection.IsFirstOfEach
             ? FirstOfEach(offerings, activities)
             : InPeriod(offerings, activities, after).Concat(Later(activities));
@@ -91,7 +92,8 @@ internal sealed class SelectedAgenda(
     /// <summary>The ids of the selected offerings and activities, and of their centres. Without a period, their dates do not matter.</summary>
     public IEnumerable<(string Resource, string Id)> Resources()
     {
-        var (offerings, activities) = (Offerings(), Activities());
+        var offerings = Offerings();
+        var activities = Activities();
         if (selection.Selection is not { From: null, To: null })
         {
             var dated = FirstOfEach(offerings, activities)

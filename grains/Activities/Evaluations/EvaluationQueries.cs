@@ -58,10 +58,8 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
 
     private static ComparedResult View(IRow row)
     {
-        var (profile, others) = (
-            JournalJson.Read<ActivityFacts>(row.Text("facts")).Profile,
-            JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others"))
-        );
+        var profile = JournalJson.Read<ActivityFacts>(row.Text("facts")).Profile;
+        var others = JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others"));
         var members = JournalJson.Read<ImmutableArray<CentreConsent>>(row.TextOrNull("members") ?? "[]");
         return new(
             Activity: new(row.Text("activity")),

@@ -64,7 +64,8 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
 
     public ImmutableArray<Statement> Rows(AppliedEvent<Offering, OfferingEvent> applied)
     {
-        var (id, after) = (applied.Id, applied.After);
+        var id = applied.Id;
+        var after = applied.After;
         var droppedUntil = after.Dropped.Max(date => (DateTimeOffset?)date.Ends);
         return
         [
@@ -91,7 +92,8 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
 
     private static IEnumerable<Statement> Host(AppliedEvent<Offering, OfferingEvent> happened)
     {
-        var (before, after) = (happened.Before, happened.After);
+        var before = happened.Before;
+        var after = happened.After;
         if (before.Mentions == after.Mentions && before.Mentioned.SequenceEqual(after.Mentioned))
         {
             return [];
@@ -115,7 +117,8 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             yield break;
         }
 
-        var (before, after) = (applied.Before.Readers, applied.After.Readers);
+        var before = applied.Before.Readers;
+        var after = applied.After.Readers;
         foreach (var network in before.Union(after))
         {
             var isGone = !after.Contains(network);

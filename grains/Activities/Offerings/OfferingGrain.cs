@@ -106,7 +106,8 @@ internal sealed partial class OfferingGrain(
             return OfferingRefusals.NotFound;
         }
 
-        var (owner, now) = (Journal.Durable.State.Owner, Clock.GetUtcNow());
+        var owner = Journal.Durable.State.Owner;
+        var now = Clock.GetUtcNow();
         return await GrainFactory.IsClosed(owner, cancellation)
             ? CentreRefusals.Closed
             : await Write(
@@ -300,7 +301,9 @@ internal sealed partial class OfferingGrain(
     /// <summary>Forgets days that differed long ago, with their reasons.</summary>
     protected override async Task HandleDue(CancellationToken cancellation)
     {
-        var (version, facts, today) = (Journal.Durable.Version, Journal.Durable.State.Facts!, Today);
+        var version = Journal.Durable.Version;
+        var facts = Journal.Durable.State.Facts!;
+        var today = Today;
         var kept = OfferingTexts.In(facts with { Times = facts.Times.KeptOn(today) });
         await Record(
             new(Caller.System, $"offering:{IdText}:tidy@{version}", "", version),
@@ -364,7 +367,8 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        var (hashed, texts) = (OfferingTexts.Hashed(facts), OfferingTexts.Of(facts));
+        var hashed = OfferingTexts.Hashed(facts);
+        var texts = OfferingTexts.Of(facts);
         AppendExtras extras = AppendExtras.None with
         {
             Texts = texts,

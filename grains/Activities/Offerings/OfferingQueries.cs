@@ -90,7 +90,9 @@ internal sealed class OfferingQueries(
             offerings.AddRange(page);
         } while (page.Length == AtOnce);
 
-        var (sources, first, now) = (await copy.Current(cancellation), Oslo.DayOf(from), clock.GetUtcNow());
+        var sources = await copy.Current(cancellation);
+        var first = Oslo.DayOf(from);
+        var now = clock.GetUtcNow();
         var dates = offerings.SelectMany(offering =>
             Agenda
                 .Of(

@@ -17,7 +17,8 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
 
     public IEnumerable<Removal> In(Transition<Offering, OfferingEvent> change)
     {
-        var (before, after) = (change.Before, change.After);
+        var before = change.Before;
+        var after = change.After;
         return
         [
             .. RemovedNetworks.Steps(before.RemovedFrom, after.RemovedFrom),

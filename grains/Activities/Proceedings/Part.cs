@@ -56,7 +56,8 @@ internal sealed record Part(
         }
 
         var title = written.Title.NormalizeLeniently().Trim();
-        var (stored, bytes) = (WrittenText.Of(title, text.Text), Encoding.UTF8.GetByteCount(text.Text));
+        var stored = WrittenText.Of(title, text.Text);
+        var bytes = Encoding.UTF8.GetByteCount(text.Text);
         return bytes > MostBytes
             ? (null, null, ProceedingsRefusals.TooLong)
             : (new(id, "", 0, HashOf(title, text.Text), stored.Hash, bytes, at), stored, null);

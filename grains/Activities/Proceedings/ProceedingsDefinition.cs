@@ -46,7 +46,8 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
         foreach (var some in written.GroupBy(it => it.Part.Id))
         {
             // Followers begin anew after a restore, so it does not matter whether the texts became public only later, with the report.
-            var (hashes, last) = (some.Select(it => it.Part.Stored).Distinct().ToImmutableArray(), some.Last());
+            var hashes = some.Select(it => it.Part.Stored).Distinct().ToImmutableArray();
+            var last = some.Last();
             yield return new PartRedacted(
                 some.Key,
                 [.. some.Select(it => it.Part.Version)],

@@ -158,7 +158,8 @@ internal sealed partial record Consultation
     /// </summary>
     public Decision<ConsultationEvent> Due(DateTimeOffset now)
     {
-        var (consultation, events) = (this, ImmutableArray.CreateBuilder<ConsultationEvent>());
+        var consultation = this;
+        var events = ImmutableArray.CreateBuilder<ConsultationEvent>();
         while (
             consultation.State != ConsultationState.Unknown
             && consultation.Steps(now).Where(step => step.At <= now).OrderBy(step => step.At).FirstOrDefault()

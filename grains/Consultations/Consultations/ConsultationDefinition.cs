@@ -292,7 +292,8 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     /// <summary>The owner and the participants, for lists by centre in the order of deadlines.</summary>
     private static IEnumerable<Statement> Parties(AppliedEvent<Consultation, ConsultationEvent> applied)
     {
-        var (was, now) = (PartiesOf(applied.Before), PartiesOf(applied.After));
+        var was = PartiesOf(applied.Before);
+        var now = PartiesOf(applied.After);
         return was.SetEquals(now)
             ? []
             :

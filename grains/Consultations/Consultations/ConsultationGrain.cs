@@ -408,10 +408,8 @@ internal sealed partial class ConsultationGrain(
 
         var last = to ?? Journal.Durable.State.Response.Sections[number - 1].Version;
         var first = from ?? Math.Max(1, last - 1);
-        var (before, after) = (
-            await SectionHistory.At(readModel, Id, number, first, cancellation),
-            await SectionHistory.At(readModel, Id, number, last, cancellation)
-        );
+        var before = await SectionHistory.At(readModel, Id, number, first, cancellation);
+        var after = await SectionHistory.At(readModel, Id, number, last, cancellation);
         return before is null || after is null
             ? ConsultationRefusals.NoSectionVersion
             : new VersionDifference(
@@ -454,10 +452,8 @@ internal sealed partial class ConsultationGrain(
             var read = given!.Read.FirstOrDefault(it => it.Number == number) is { } was
                 ? await SectionHistory.At(readModel, Id, number, was.Version, cancellation)
                 : null;
-            var (before, after) = (
-                read is null ? "" : await Signed(read, cancellation),
-                response.IsPart(number) ? await Signed(now, cancellation) : ""
-            );
+            var before = read is null ? "" : await Signed(read, cancellation);
+            var after = response.IsPart(number) ? await Signed(now, cancellation) : "";
             differences.Add(new(number, Difference.Runs(before, after)));
         }
 

@@ -144,7 +144,8 @@ internal sealed class ConsultationQueries(
     internal static ConsultationView View(IRow row)
     {
         var profile = JournalJson.Read<ConsultationProfile>(row.Text("profile"));
-        var (deadline, rule) = (row.Time("deadline"), JournalJson.Read<PlanRule>(row.Text("rule")));
+        var deadline = row.Time("deadline");
+        var rule = JournalJson.Read<PlanRule>(row.Text("rule"));
         return new(
             Id: new(row.Text("id")),
             Revision: (int)row.Long("revision"),

@@ -60,10 +60,8 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         CancellationToken cancellation
     )
     {
-        var (names, sender) = (
-            await Names(of.Response, cancellation),
-            await Sender(of.Response, submission.Contact, cancellation)
-        );
+        var names = await Names(of.Response, cancellation);
+        var sender = await Sender(of.Response, submission.Contact, cancellation);
         return (
             await Make(of, submission.Format, new(true, at), names, sender, cancellation),
             names,

@@ -18,7 +18,8 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
 
     public IEnumerable<Removal> In(Transition<Consultation, ConsultationEvent> change)
     {
-        var (before, after) = (change.Before.Response, change.After.Response);
+        var before = change.Before.Response;
+        var after = change.After.Response;
         return
         [
             // Without a reason, only a deadline has abandoned it.

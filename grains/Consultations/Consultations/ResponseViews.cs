@@ -112,7 +112,8 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
         CancellationToken cancellation
     )
     {
-        var (submission, isFull) = (of.Response.FinalFile!, of.Response.Concerns(by));
+        var submission = of.Response.FinalFile!;
+        var isFull = of.Response.Concerns(by);
         var facts = submission.Facts;
         var words = await texts.Bodies([.. submission.Texts()], cancellation);
         var statements = await PrintedStatements(of, cancellation);

@@ -47,7 +47,8 @@ internal static class SectionHistory
             """,
             row =>
             {
-                var (section, by) = (JournalJson.Read<Section>(row.Text("section")), row.Author());
+                var section = JournalJson.Read<Section>(row.Text("section"));
+                var by = row.Author();
                 return new SectionVersion(section.Version, section.Hash, by.At, by.Person, by.Organisation)
                 {
                     IsErased = erased.Contains(section.Stored),

@@ -19,7 +19,8 @@ internal static class SubmissionAnnouncement
         var signed = wording.Enumerate([
             .. signatures.Select(it => it.IsReservation ? wording.Reserving(names[it.Centre]) : names[it.Centre]),
         ]);
-        var (issuer, title) = (MarkdownEscapes.Of(of.Profile.Issuer), MarkdownEscapes.Of(of.Profile.Title));
+        var issuer = MarkdownEscapes.Of(of.Profile.Issuer);
+        var title = MarkdownEscapes.Of(of.Profile.Title);
         Phrases say = new(of.Response.Language);
         var (label, sentence) = of.Profile.Kind switch
         {

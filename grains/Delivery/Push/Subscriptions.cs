@@ -268,7 +268,8 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     /// </summary>
     public async Task<ImmutableArray<DueTopic>> Due(int limit, CancellationToken cancellation)
     {
-        var (any, version) = (SubscriptionRequest.AnyChange.Value, await VersionOfEverything(cancellation));
+        var any = SubscriptionRequest.AnyChange.Value;
+        var version = await VersionOfEverything(cancellation);
         var names = await VersionOfNames(cancellation);
         var changed = await readModel.Query(
             $"""

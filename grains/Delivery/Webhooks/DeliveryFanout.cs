@@ -85,7 +85,9 @@ internal sealed class DeliveryFanout(
             await visibility.AwaitChanges(from, next[^1], cancellation);
         }
 
-        var (to, now, prefix) = (next[^1], clock.Now(), Prefix(epoch));
+        var to = next[^1];
+        var now = clock.Now();
+        var prefix = Prefix(epoch);
 
         // Repeating this adds nothing.
         var unselected = Statement.Of(
@@ -125,7 +127,9 @@ internal sealed class DeliveryFanout(
         }
 
         await visibility.AwaitPosition(next[^1]);
-        var (to, now, prefix) = (next[^1], clock.Now(), Prefix(epoch));
+        var to = next[^1];
+        var now = clock.Now();
+        var prefix = Prefix(epoch);
         await Write(
             cancellation,
             Statement.Of(

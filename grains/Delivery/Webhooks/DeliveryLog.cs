@@ -277,7 +277,9 @@ internal sealed class DeliveryLog(
             return true;
         }
 
-        var (to, now, prefix) = (next[^1], clock.Now(), DeliveryFanout.Prefix(epoch));
+        var to = next[^1];
+        var now = clock.Now();
+        var prefix = DeliveryFanout.Prefix(epoch);
         var deliveries = await selected.Replay(webhook, from, to, prefix, cancellation)
             ??
             [

@@ -30,7 +30,8 @@ internal static class FeedChanges
         IReadOnlyDictionary<FeedId, long>? stands = null
     )
     {
-        var (was, now) = (before.Feeds, after.Feeds);
+        var was = before.Feeds;
+        var now = after.Feeds;
         if (was.SetEquals(now) && LooksTheSame(before, after))
         {
             return [];

@@ -302,7 +302,8 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     /// <summary>The most recently published entry, unless the top one is as new.</summary>
     private static FeedEntry? Newest(FeedEntry[] entries)
     {
-        var (top, last) = (entries.MaxBy(it => (it.Stands, it.Place)), entries.MaxBy(it => it.Published));
+        var top = entries.MaxBy(it => (it.Stands, it.Place));
+        var last = entries.MaxBy(it => it.Published);
         return last?.Published - top?.Published > atOnce ? last : top;
     }
 
@@ -359,7 +360,8 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     /// <summary>The version of a feed at a time, by binary search in its event log.</summary>
     private async Task<long> VersionAt(FeedId feed, DateTimeOffset at, CancellationToken cancellation)
     {
-        var (then, later) = (0L, (await Version(feed, cancellation)).Version + 1);
+        var then = 0L;
+        var later = (await Version(feed, cancellation)).Version + 1;
         for (var next = 1L; later - then > 1; next = (then + later) / 2) // starts at the first version, because most updates are older than the feed
         {
             var recorded = await readModel.Query(

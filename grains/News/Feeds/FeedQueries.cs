@@ -99,7 +99,8 @@ internal sealed class FeedQueries(
 
     public Task<ImmutableArray<FeedSummary>> List(Caller by, string? after, int limit, CancellationToken cancellation)
     {
-        var (start, count) = (after ?? "", (long)limit);
+        var start = after ?? "";
+        var count = (long)limit;
         var query = by switch
         {
             { IsOperator: true } when by.MayReadUpdates() => Statement.Of(

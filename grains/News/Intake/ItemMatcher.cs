@@ -82,7 +82,8 @@ internal sealed class ItemMatcher(KnownItems known)
         CancellationToken cancellation
     )
     {
-        var (ever, keys) = (await known.Ever(update, cancellation), await known.Keys(centre, update, cancellation));
+        var ever = await known.Ever(update, cancellation);
+        var keys = await known.Keys(centre, update, cancellation);
 
         // An erased post of a mirror or an export has no title to compare, and no other key that would keep it away.
         var isErased = (await known.Of(update, cancellation)).IsEmpty;

@@ -32,7 +32,8 @@ internal sealed record DocumentItems(
         DateTimeOffset now
     )
     {
-        var (keys, pages) = (ItemKeys.Of(items, source.Value), ItemKeys.Pages(items));
+        var keys = ItemKeys.Of(items, source.Value);
+        var pages = ItemKeys.Pages(items);
         Dictionary<string, (CleanItem Item, ImmutableArray<string> Keys)> found = new(StringComparer.Ordinal);
         var repeated = ImmutableArray.CreateBuilder<Dropped>();
         Repetitions repetitions = new();

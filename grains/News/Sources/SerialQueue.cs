@@ -11,7 +11,8 @@ internal sealed class SerialQueue
 
     public async Task<T> Do<T>(Func<Task<T>> work)
     {
-        var (before, done) = (All, new TaskCompletionSource());
+        var before = All;
+        var done = new TaskCompletionSource();
         All = done.Task;
         Count++;
         await before;

@@ -60,7 +60,8 @@ internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEven
 
     private static IEnumerable<Statement> Address(AppliedEvent<Source, SourceEvent> applied)
     {
-        var (was, now) = (AddressOf(applied.Before), AddressOf(applied.After));
+        var was = AddressOf(applied.Before);
+        var now = AddressOf(applied.After);
         return was == now
             ? []
             :

@@ -134,7 +134,8 @@ internal sealed partial class SourceGrain(
             for (var i = 0; i < MostAttempts; i++)
             {
                 await Journal.Refresh(cancellation);
-                var (record, now) = (await records.Read(Id, cancellation), clock.Now());
+                var record = await records.Read(Id, cancellation);
+                var now = clock.Now();
                 if (!Journal.Durable.State.IsRead || pushes.Answered(Id, record.Push, question, now) is not { } push)
                 {
                     return false;
@@ -207,7 +208,8 @@ internal sealed partial class SourceGrain(
     private Task<bool> ReadSoon(CancellationToken cancellation) =>
         _recording.Do(async () =>
         {
-            var (record, soon) = (await records.Read(Id, cancellation), clock.Now() + afterHub);
+            var record = await records.Read(Id, cancellation);
+            var soon = clock.Now() + afterHub;
             return record.Next <= soon
                 || await records.Write(
                     Id,
@@ -272,7 +274,8 @@ internal sealed partial class SourceGrain(
     /// </summary>
     private async Task<bool> ReadIt(Func<PollRecord, string, DateTimeOffset, Task<SourceReading>> read, bool isPushed)
     {
-        var (state, version) = (Journal.Durable.State, Journal.Durable.Version);
+        var state = Journal.Durable.State;
+        var version = Journal.Durable.Version;
         var before = await records.Read(Id, CancellationToken.None);
         var centre = await GrainFactory.Centre(state.Centre).Get(CancellationToken.None);
         var reading = await read(before, centre.Value?.Profile.Name ?? state.Centre.Value, clock.Now());
@@ -293,10 +296,8 @@ internal sealed partial class SourceGrain(
         }
 
         await intake.LookForTwins(CancellationToken.None);
-        var (taken, revised) = (
-            outcomes.Count(it => it.As == TakenAs.New),
-            outcomes.Count(it => it.As == TakenAs.Revision)
-        );
+        var taken = outcomes.Count(it => it.As == TakenAs.New);
+        var revised = outcomes.Count(it => it.As == TakenAs.Revision);
         var after = reading.Items.IsEmpty
             ? reading.Record
             : reading.Record.With(outcomes) with

@@ -135,7 +135,9 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
 
     private static StaffUpdate View(IRow row)
     {
-        var (id, dated, planned) = (new UpdateId(row.Text("id")), row.Time("dated"), row.TimeOrNull("publish_at"));
+        var id = new UpdateId(row.Text("id"));
+        var dated = row.Time("dated");
+        var planned = row.TimeOrNull("publish_at");
         var (status, at) = row.Text("state") switch
         {
             "published" => (UpdateStatus.Published, row.TimeOrNull("published")),

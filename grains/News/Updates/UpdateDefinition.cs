@@ -150,7 +150,8 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
 
     private static Statement Row(AppliedEvent<Update, UpdateEvent> applied)
     {
-        var (after, id) = (applied.After, applied.Id);
+        var after = applied.After;
+        var id = applied.Id;
 
         // Only the command that creates the row counts.
         var source = AnnouncementSources.Of(applied);

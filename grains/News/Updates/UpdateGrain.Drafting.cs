@@ -178,7 +178,8 @@ internal sealed partial class UpdateGrain
             return found.Refusal ?? UpdateRefusals.NotTheOwner;
         }
 
-        var (own, original) = (draft.Content, found.Value.Content);
+        var own = draft.Content;
+        var original = found.Value.Content;
         var open = await GrainFactory.NetworkQueries.OpenToNews(draft.Owner, cancellation);
         var deleted = await lookup.MissingPictures(draft.Owner, original.Pictures.Select(it => it.Id), cancellation);
         var pictures = own.Pictures.IsEmpty ? original.Pictures.ExceptBy(deleted, it => it.Id) : own.Pictures;

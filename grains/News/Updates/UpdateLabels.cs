@@ -34,8 +34,11 @@ internal static class UpdateLabels
 
     public static IEnumerable<Statement> Rows(AppliedEvent<Update, UpdateEvent> happened)
     {
-        var (id, before, after) = (happened.Id, happened.Before, happened.After);
-        var (was, now) = (LabelsOf(before), LabelsOf(after));
+        var id = happened.Id;
+        var before = happened.Before;
+        var after = happened.After;
+        var was = LabelsOf(before);
+        var now = LabelsOf(after);
         var wasPublished = before.State == UpdateState.Published;
         if (before.State != UpdateState.Unknown && before.Dated != after.Dated)
         {

@@ -34,7 +34,8 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
             return [];
         }
 
-        var (before, after) = (change.Before, change.After);
+        var before = change.Before;
+        var after = change.After;
         return
         [
             .. Removal.Lost(RemovedNetworks.Step, after.RemovedFrom, before.RemovedFrom),

@@ -12,7 +12,8 @@ internal sealed class MembershipRemovals : IRemovals<Membership, MembershipEvent
 
     public IEnumerable<Removal> In(Transition<Membership, MembershipEvent> change)
     {
-        var (before, after) = (change.Before, change.After);
+        var before = change.Before;
+        var after = change.After;
 
         // A new invitation alone does not give a membership back.
         if (after.State != before.State && after.State is MembershipState.Left or MembershipState.Active)

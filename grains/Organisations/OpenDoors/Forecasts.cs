@@ -47,7 +47,8 @@ internal static class Forecasts
 
     private static CentreForecast Of(House house, DateOnly today)
     {
-        var (latitude, longitude) = (house.Place?.Latitude, house.Place?.Longitude);
+        var latitude = house.Place?.Latitude;
+        var longitude = house.Place?.Longitude;
         if (house.Hours is not { } hours)
         {
             return new(house.Id, Days: [], Exceptions: [], Checked: null, latitude, longitude);

@@ -41,7 +41,8 @@ internal sealed class HoursGrain(
         var stored = await Stored(cancellation);
         hours = CentreHoursFields.All.KeepOmitted(hours, stored);
         var tooLong = CentreHoursFields.All.Check(hours, stored);
-        var (texts, hashed) = (HoursTexts.Of(hours), HoursTexts.Hashed(hours));
+        var texts = HoursTexts.Of(hours);
+        var hashed = HoursTexts.Hashed(hours);
         var contact = await ChangeContact(
             command,
             hours,
@@ -141,7 +142,9 @@ internal sealed class HoursGrain(
     /// <summary>Forgets days that differed long ago, with their reasons.</summary>
     protected override async Task HandleDue(CancellationToken cancellation)
     {
-        var (version, hours, today) = (Journal.Durable.Version, Journal.Durable.State.Hours!, Today);
+        var version = Journal.Durable.Version;
+        var hours = Journal.Durable.State.Hours!;
+        var today = Today;
         var kept = HoursTexts.In(hours with { Week = hours.Week.KeptOn(today) });
         await Record(
             new(Caller.System, $"hours:{Id}:tidy@{version}", "", version),

@@ -191,7 +191,8 @@ internal sealed class PersonGrain(
         CancellationToken cancellation
     )
     {
-        var (linked, organisation) = (await identities.Linked(identity, cancellation), command.By.Organisation);
+        var linked = await identities.Linked(identity, cancellation);
+        var organisation = command.By.Organisation;
         ImmutableArray<Statement> link =
             linked is null ? [identities.Link(identity, Id, issuer, organisation)]
             : linked.Person == Id && !linked.CountsFor(organisation) ? [identities.Move(identity, organisation)]

@@ -145,21 +145,20 @@ internal sealed class AuditQueries(
 
     private AuditEntry View(IRow row)
     {
-        var (stream, recorded) = (
-            row.Text("stream"),
-            new RecordedEvent(
-                row.Long("position"),
-                row.Long("version"),
-                row.Text("type"),
-                EventTexts.Whole(row.Text("payload"), row.TextOrNull("texts")),
-                row.TextOrNull("person"),
-                row.TextOrNull("organisation"),
-                row.Text("role"),
-                row.Time("at")
-            )
+        var stream = row.Text("stream");
+        var recorded = new RecordedEvent(
+            row.Long("position"),
+            row.Long("version"),
+            row.Text("type"),
+            EventTexts.Whole(row.Text("payload"), row.TextOrNull("texts")),
+            row.TextOrNull("person"),
+            row.TextOrNull("organisation"),
+            row.Text("role"),
+            row.Time("at")
         );
         var slash = stream.IndexOf('/', StringComparison.Ordinal);
-        var (name, id) = (stream[..slash], GrainAccess.IdOf(stream[(slash + 1)..]));
+        var name = stream[..slash];
+        var id = GrainAccess.IdOf(stream[(slash + 1)..]);
 
         // During a rolling upgrade, old instances can read events of the new version.
         var (sentence, data) = _concepts.GetValueOrDefault(name)?.Show(id, recorded)
@@ -200,7 +199,8 @@ internal sealed class JournalTimes(IReadModel readModel)
             row => row.Long("position"),
             cancellation
         );
-        var (low, high) = (1L, head.FirstOrDefault() + 1);
+        var low = 1L;
+        var high = head.FirstOrDefault() + 1;
         while (low < high)
         {
             var middle = low + ((high - low) / 2);

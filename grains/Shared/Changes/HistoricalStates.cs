@@ -41,7 +41,8 @@ internal sealed class HistoricalStates<TState, TEvent>(
     {
         var kind = $"{definition.Name}/{definition.Prefix}";
         var until = range.Until is null ? $"{kind};" : $"{kind}:{range.Until}"; // the semicolon sorts directly after the colon
-        var (stream, version) = ($"{kind}:{range.After}", long.MaxValue);
+        var stream = $"{kind}:{range.After}";
+        var version = long.MaxValue;
         Past<TState>? past = null;
         while (true)
         {
@@ -121,7 +122,8 @@ internal sealed class HistoricalStates<TState, TEvent>(
     {
         var items = ImmutableArray.CreateBuilder<TView>();
         string? last = null;
-        var (read, size) = (0, 0);
+        var read = 0;
+        var size = 0;
         await foreach (var past in Read(range, cancellation))
         {
             if (read == MostInPart || size >= Enough)

@@ -137,7 +137,8 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         [EnumeratorCancellation] CancellationToken cancellation
     )
     {
-        var (state, version) = (_definition.Empty, 0L);
+        var state = _definition.Empty;
+        var version = 0L;
         while (true)
         {
             var page = await _store.Read(Stream, version, PageSize, cancellation);
@@ -199,7 +200,8 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         CancellationToken cancellation
     )
     {
-        var (before, rests) = (_decided, _lastAppend);
+        var before = _decided;
+        var rests = _lastAppend;
         var decision = decide(before.State);
         var refusal = decision.Refusal ?? CommonRefusals.IfStale(command, before.Version);
         var nothing = decision.Events.IsDefaultOrEmpty;
@@ -334,7 +336,10 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         AppendExtras extras
     )
     {
-        var (state, version, at, changes) = (before.State, before.Version, _clock.Now(), decision.Events);
+        var state = before.State;
+        var version = before.Version;
+        var at = _clock.Now();
+        var changes = decision.Events;
         var events = ImmutableArray.CreateBuilder<NewEvent>(changes.Length);
 
         var texts = extras.Texts;

@@ -39,7 +39,8 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
             return [];
         }
 
-        var (id, digest) = (RandomNumberGenerator.GetHexString(16, lowercase: true), DigestFor(stream));
+        var id = RandomNumberGenerator.GetHexString(16, lowercase: true);
+        var digest = DigestFor(stream);
         return
         [
             Statement.Of(
@@ -69,7 +70,8 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
         ImmutableArray<string> applied = [];
         foreach (var erasures in (await Of(text.Of.Form, cancellation)).GroupBy(it => it.Stream))
         {
-            var (digest, bases) = (DigestFor(erasures.Key), text.Bases ?? []);
+            var digest = DigestFor(erasures.Key);
+            var bases = text.Bases ?? [];
             if (Since(bases).Length == 0)
             {
                 continue;

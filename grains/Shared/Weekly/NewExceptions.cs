@@ -52,10 +52,8 @@ internal static class NewExceptions
             return exception;
         }
 
-        var (days, open) = (
-            Days(exception).Count(),
-            (week with { Exceptions = [] }).Between(exception.Date, exception.Last).Count()
-        );
+        var days = Days(exception).Count();
+        var open = (week with { Exceptions = [] }).Between(exception.Date, exception.Last).Count();
         return open == 0 || open == days ? exception with { OnClosedDays = true }
             : days > MostDaysToAsk ? exception
             : null;

@@ -81,7 +81,8 @@ internal static class WeeklyDates
     public static (DateTimeOffset Starts, DateTimeOffset Ends) InstantsOf(DateOnly day, TimeOfDay time)
     {
         var local = day.ToDateTime(time.Starts);
-        var (starts, ends) = (Oslo.InstantAt(local), Oslo.InstantAt(local + time.Length));
+        var starts = Oslo.InstantAt(local);
+        var ends = Oslo.InstantAt(local + time.Length);
 
         // A start in the skipped hour moves an hour on, and may pass the end.
         return (starts, ends > starts ? ends : starts + time.Length);

@@ -66,7 +66,8 @@ internal static class Amendment
             return null;
         }
 
-        var (from, to) = (changes[0].From, changes[^1].To);
+        var from = changes[0].From;
+        var to = changes[^1].To;
         return new(from, to, Replacements.Apply(before, from, to, changes));
     }
 

@@ -39,7 +39,8 @@ internal static class Difference
     {
         var (old, young) = Tokens.Of(before, after);
         EditScript script = new(old.Numbers, young.Numbers);
-        var (x, y) = (0, 0);
+        var x = 0;
+        var y = 0;
         foreach (var it in UniquePassages.Between(old.Numbers, young.Numbers))
         {
             if (it.Before >= x && it.After >= y)
@@ -66,7 +67,8 @@ internal static class Difference
     {
         for (int x = 0, y = 0; x < script.Removed.Length || y < script.Added.Length; x++, y++)
         {
-            var (left, top) = (x, y);
+            var left = x;
+            var top = y;
             while (x < script.Removed.Length && script.Removed[x])
             {
                 x++;

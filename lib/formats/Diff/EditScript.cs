@@ -76,7 +76,8 @@ internal sealed class EditScript(int[] before, int[] after)
             }
         }
 
-        var (ahead, behind) = (_forward.Farthest(box), _backward.Nearest(box));
+        var ahead = _forward.Farthest(box);
+        var behind = _backward.Nearest(box);
         return ahead.X + ahead.Y - box.Left - box.Top > box.Right + box.Bottom - behind.X - behind.Y ? ahead : behind;
     }
 

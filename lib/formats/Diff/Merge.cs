@@ -110,7 +110,8 @@ internal sealed record Merge(ImmutableArray<MergePart> Parts)
 
     private static MergePart Part(string basedOn, List<Side> group)
     {
-        var (from, to) = (From(group), group.Max(it => it.Change.To));
+        var from = From(group);
+        var to = group.Max(it => it.Change.To);
         var mine = Replacements.Apply(basedOn, from, to, group.Where(it => it.IsMine).Select(it => it.Change));
         var theirs = Replacements.Apply(basedOn, from, to, group.Where(it => !it.IsMine).Select(it => it.Change));
         var kind =

@@ -59,7 +59,8 @@ internal sealed class FileTextOutput(TextWriter output)
         string Listed(FileTextKind kind) =>
             string.Join(", ", All(kind).Split('\n', StringSplitOptions.RemoveEmptyEntries));
 
-        var (text, unsearched) = (All(FileTextKind.Searched), All(FileTextKind.Unsearched));
+        var text = All(FileTextKind.Searched);
+        var unsearched = All(FileTextKind.Unsearched);
         var reading = (isWhole, HasText: !string.IsNullOrWhiteSpace(text)) switch
         {
             (true, true) => FileReading.Everything,

@@ -12,7 +12,8 @@ internal static partial class Hyphenation
 
     private static string Joint(Match lineEnd, string page)
     {
-        var (before, after) = (lineEnd.Groups["before"].Value, lineEnd.Groups["after"].Value);
+        var before = lineEnd.Groups["before"].Value;
+        var after = lineEnd.Groups["after"].Value;
         if (after.ToLowerInvariant() is "og" or "eller" or "samt" or "and" or "or")
         {
             return "- "; // rus- og psykiatrifeltet

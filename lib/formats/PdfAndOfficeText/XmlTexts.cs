@@ -66,7 +66,8 @@ internal sealed class XmlTexts(DocumentPart part, bool isEmbedded, FileTextOutpu
 
     private void Begin(XmlReader xml)
     {
-        var (name, isEmpty) = (xml.LocalName, xml.IsEmptyElement);
+        var name = xml.LocalName;
+        var isEmpty = xml.IsEmptyElement;
         pictures.Begin(xml);
         cellType = name == "c" ? xml.GetAttribute("t") : cellType;
         isHiddenRun |= name == "vanish" && open.Contains("r");

@@ -36,7 +36,9 @@ internal static class IdentityNumber
 
     private static bool IsADate(string digits)
     {
-        var (day, month, year) = (Two(digits, 0), Two(digits, 2), Two(digits, 4));
+        var day = Two(digits, 0);
+        var month = Two(digits, 2);
+        var year = Two(digits, 4);
         day -= day > 40 ? 40 : 0;
         month -=
             month > 80 ? 80

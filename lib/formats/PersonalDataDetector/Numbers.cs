@@ -30,7 +30,8 @@ internal static class Numbers
     {
         for (var first = 0; first < run.Length; first++)
         {
-            var (last, length) = (first, run[first].Length);
+            var last = first;
+            var length = run[first].Length;
             while (length < wanted && last + 1 < run.Length)
             {
                 length += run[++last].Length;

@@ -45,7 +45,8 @@ internal static class TelephoneNumbers
                 continue; // the number begins after it
             }
 
-            var (last, length) = (first, run[first].Length);
+            var last = first;
+            var length = run[first].Length;
             while (length < Length && last + 1 < run.Length)
             {
                 length += run[++last].Length;
@@ -86,7 +87,8 @@ internal static class TelephoneNumbers
     private static bool IsNumber(string text, ImmutableArray<DigitGroup> run, int first, int last)
     {
         var groups = run.AsSpan()[first..(last + 1)];
-        var (from, to) = (run[first].From, run[last].To);
+        var from = run[first].From;
+        var to = run[last].To;
         if (text[from] is < '2' or > '9' || !Digits.AreClose(text, groups) || IsGlued(text, from, to))
         {
             return false;

@@ -60,7 +60,8 @@ internal static class CompoundSplitter
             select at;
         foreach (var at in likely)
         {
-            var (before, after) = (places.GetViewBetween(0, at).Max, places.GetViewBetween(at, word.Length).Min);
+            var before = places.GetViewBetween(0, at).Max;
+            var after = places.GetViewBetween(at, word.Length).Min;
             if (at - before >= (before == 0 ? ShortestFirst : ShortestOther) && after - at >= ShortestOther)
             {
                 places.Add(at);

@@ -114,7 +114,8 @@ public sealed class ContractFields : IIncrementalGenerator
             return [];
         }
 
-        var (name, outer) = (property.Name, property.ContainingType);
+        var name = property.Name;
+        var outer = property.ContainingType;
         var access = $"\"{DeclaredText.JsonName(name)}\", it => it.{name}, (it, part) => it with {{ {name} = part }}";
         var defaults = string.Join(", ", part.InstanceConstructors[0].Parameters.Select(it => $"{it.Name}: default!"));
         var call = item is null ? $"Within<{outer}>({access}, new({defaults}))" : $"InEach<{outer}>({access})";

@@ -222,7 +222,8 @@ internal sealed partial class MarkdownText(Uri? at)
             _openItems.Pop();
         }
 
-        var (outer, blocksBefore) = (_prefix, _blocks.Count);
+        var outer = _prefix;
+        var blocksBefore = _blocks.Count;
         _prefix = _openItems.TryPeek(out var parent) ? parent.Prefix : outer;
         var mark = list.LocalName == "ol" ? _numbers.Of(list, parent.Item, _prefix).Next(item) : "- ";
         string indent = new(' ', mark.Length);
@@ -279,7 +280,8 @@ internal sealed partial class MarkdownText(Uri? at)
         }
 
         var address = _isInLink ? null : Links.Target(reference, at);
-        var (text, place) = (_text, _text.Begin(InlineMark.Link));
+        var text = _text;
+        var place = _text.Begin(InlineMark.Link);
         var pictures = _pictures.Count;
         var isInLink = _isInLink;
         _isInLink |= address is not null;

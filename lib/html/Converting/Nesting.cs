@@ -43,7 +43,8 @@ internal static class Nesting
 
     public static bool IsDeep(string html)
     {
-        var (open, unended) = (0, 0);
+        var open = 0;
+        var unended = 0;
         var mayHaveComments = true;
         for (
             var at = html.IndexOf('<', StringComparison.Ordinal);

@@ -114,10 +114,8 @@ public sealed partial class EditableText
         for (var i = 0; i < Math.Min(paragraphs.Length - 1, MostTries); i++)
         {
             var at = 1 + ((((paragraphs.Length - 2) / 2) + i) % (paragraphs.Length - 1));
-            var (before, after) = (
-                written[whole.Start..paragraphs[at - 1].End],
-                written[paragraphs[at].Start..whole.End]
-            );
+            var before = written[whole.Start..paragraphs[at - 1].End];
+            var after = written[paragraphs[at].Start..whole.End];
             if (LooksLike(html, [HtmlSanitizer.OfMarkdown(before), HtmlSanitizer.OfMarkdown(after)]))
             {
                 Divide(written, paragraphs[..at], parts);

@@ -19,7 +19,9 @@ internal sealed class LiteralMarksParser : InlineParser
 
     public override bool Match(InlineProcessor processor, ref StringSlice slice)
     {
-        var (text, from, mark) = (slice.Text, slice.Start, slice.CurrentChar);
+        var text = slice.Text;
+        var from = slice.Start;
+        var mark = slice.CurrentChar;
         var to = from;
         while (to <= slice.End && text[to] == mark)
         {
@@ -65,7 +67,9 @@ internal sealed class LiteralMarksParser : InlineParser
 
     private static bool ReadIndex(InlineProcessor processor, ref StringSlice slice)
     {
-        var (text, from, mark) = (slice.Text, slice.Start, slice.CurrentChar);
+        var text = slice.Text;
+        var from = slice.Start;
+        var mark = slice.CurrentChar;
         var to = from + 1;
         while (
             to <= slice.End

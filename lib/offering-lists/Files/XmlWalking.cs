@@ -13,7 +13,8 @@ internal static class XmlWalking
     /// <summary>The names of the children of the current element. At each, the reader stands on that child; the caller may read it or not.</summary>
     public static IEnumerable<string> Children(this XmlReader xml)
     {
-        var (depth, isEmpty) = (xml.Depth, xml.IsEmptyElement);
+        var depth = xml.Depth;
+        var isEmpty = xml.IsEmptyElement;
         while (!isEmpty && StepsBelow(xml, depth))
         {
             if (xml.NodeType == XmlNodeType.Element && xml.Depth == depth + 1)
@@ -31,7 +32,8 @@ internal static class XmlWalking
     public static string Text(this XmlReader xml)
     {
         StringBuilder text = new();
-        var (depth, isEmpty) = (xml.Depth, xml.IsEmptyElement);
+        var depth = xml.Depth;
+        var isEmpty = xml.IsEmptyElement;
         while (!isEmpty && StepsBelow(xml, depth))
         {
             text.Append(xml.Value);

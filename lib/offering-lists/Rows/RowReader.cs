@@ -178,7 +178,8 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     {
         var (forWhom, isAll) = CellWords.People(Joined(row, ListColumn.ForWhom));
         var (way, isClear) = CellWords.AccessOf(Joined(row, ListColumn.Access), access);
-        var (price, contact) = (CellWords.PriceOf(fields.Price), Joined(row, ListColumn.Contact));
+        var price = CellWords.PriceOf(fields.Price);
+        var contact = Joined(row, ListColumn.Contact);
 
         // What no field can hold, people read in the list's own words. These labels are the same in Bokmål and Nynorsk.
         string?[] about =

@@ -77,10 +77,8 @@ internal sealed record ListedTable(
             return null;
         }
 
-        var (above, below) = (
-            all.TakeWhile(it => it != top).ToArray(),
-            all.SkipWhile(it => it != top).Skip(1).ToList()
-        );
+        var above = all.TakeWhile(it => it != top).ToArray();
+        var below = all.SkipWhile(it => it != top).Skip(1).ToList();
         var headings = top.Cells;
         if (below is [var second, ..] && IsSecondTier(second))
         {

@@ -48,7 +48,8 @@ internal static partial class PlanTimes
 
     private static (int From, int To) MinutesOf(Match span)
     {
-        var (from, to) = (Minutes(span.Groups["from"].Value), Minutes(span.Groups["to"].Value));
+        var from = Minutes(span.Groups["from"].Value);
+        var to = Minutes(span.Groups["to"].Value);
         return (from, to > from ? to : to + Day);
     }
 

@@ -244,7 +244,8 @@ internal sealed class WeekPlan
                     .Select(
                         (same, index) =>
                         {
-                            var (first, all) = (same.First(), string.Join(", ", same.Select(it => it.Day).Distinct()));
+                            var first = same.First();
+                            var all = string.Join(", ", same.Select(it => it.Day).Distinct());
                             return new ListedRow(index + 1, [first.Title, $"{all} {first.When}".Trim(), .. first.More])
                             {
                                 Name = $"{first.Row}, {first.Day.ToLowerInvariant()}",

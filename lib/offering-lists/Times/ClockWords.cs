@@ -98,7 +98,8 @@ internal static partial class ClockWords
     /// <summary>A time of day, and whether it says itself that it is in the morning: "06", "6.30 am".</summary>
     private static (TimeOnly? Time, bool IsSure) Clock(Match found, int number)
     {
-        var (hours, half) = (found.Groups[$"h{number}"].Value, found.Groups[$"a{number}"].Value);
+        var hours = found.Groups[$"h{number}"].Value;
+        var half = found.Groups[$"a{number}"].Value;
         var hour = int.Parse(hours, CultureInfo.InvariantCulture);
         var minute = found.Groups[$"m{number}"] is { Success: true } minutes
             ? int.Parse(minutes.Value, CultureInfo.InvariantCulture)

@@ -41,7 +41,8 @@ internal static class EvenAndOddWeeks
 
         var year = Enumerable.Range(ISOWeek.GetYear(from), 10).First(it => ISOWeek.GetWeeksInYear(it) == 53);
         var end = ISOWeek.ToDateOnly(year, 53, DayOfWeek.Sunday);
-        var (number, last) = (year.ToString(CultureInfo.InvariantCulture), DateWords.Written(end));
+        var number = year.ToString(CultureInfo.InvariantCulture);
+        var last = DateWords.Written(end);
         return from > times.Until ? WhenInWords.Ask(Unclear.IsOver, DateWords.Written(times.Until.Value))
             : times.Until <= end ? new(times with { From = from })
             : end.DayNumber - from.DayNumber < Shortest

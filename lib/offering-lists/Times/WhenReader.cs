@@ -150,7 +150,8 @@ internal sealed partial class WhenReader(string text, DateOnly today)
     private bool ReadDates()
     {
         var before = BeforeDate().Match(text, at);
-        var (isFirst, isLast) = (before.Groups["first"].Success, before.Groups["last"].Success);
+        var isFirst = before.Groups["first"].Success;
+        var isLast = before.Groups["last"].Success;
         if (DateWords.At(text, at + before.Length) is not { } date)
         {
             var month = DateWords.MonthAt(text, at);

@@ -21,7 +21,8 @@ internal static class ProbeResponder
         Func<ProbeResult.Responded> report
     )
     {
-        var (input, output) = (connection.Transport.Input, connection.Transport.Output);
+        var input = connection.Transport.Input;
+        var output = connection.Transport.Output;
         while (
             await input.ReadAtLeastAsync(Question.Length) is { IsCanceled: false, Buffer: var received }
             && received.Length >= Question.Length

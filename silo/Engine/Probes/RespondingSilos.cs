@@ -41,7 +41,8 @@ internal sealed partial class RespondingSilos(
 
     private async Task<IList<Uri>> Choose()
     {
-        var (before, silos) = (_choice, await named.Find());
+        var before = _choice;
+        var silos = await named.Find();
         Close(_probes.Keys.Except(silos));
         var probes = await Task.WhenAll(silos.Select(async it => (it, await Probe(it, before.TimeoutFor(it)))));
         if (!stopping.IsCancellationRequested)

@@ -30,7 +30,8 @@ internal sealed class JournalKeyReplacement(
             throw new StartRefusedException("There is no event log in this database.");
         }
 
-        var (proof, restore) = (await key.Replace(), new RestoreDue(options, database).NameForNewKey());
+        var proof = await key.Replace();
+        var restore = new RestoreDue(options, database).NameForNewKey();
         RestoreDue.Write(options.DataFolder, restore, anchored: 0);
         await database.Write(
             async session =>
@@ -47,7 +48,10 @@ internal sealed class JournalKeyReplacement(
     private async ValueTask Hash(ISession session, Action<long, long> progress)
     {
         var all = (await session.Query($"SELECT count(*) AS number FROM journal", row => row.Long("number")))[0];
-        var (stream, version, hash, done) = ("", 0L, HashedEvent.Beginning, 0L);
+        var stream = "";
+        var version = 0L;
+        var hash = HashedEvent.Beginning;
+        var done = 0L;
         while (await Next(session, stream, version) is { IsEmpty: false } page)
         {
             List<Statement> changes = [];

@@ -133,7 +133,8 @@ internal sealed partial class JournalVerifier(
 
     private async Task Positions(Walk walk, CancellationToken cancellation)
     {
-        var (after, until) = (walk.At.Number, Math.Min(walk.At.Number + PositionsAtOnce, walk.Head));
+        var after = walk.At.Number;
+        var until = Math.Min(walk.At.Number + PositionsAtOnce, walk.Head);
         var found = await database.Read(
             Statement.Of(
                 $"SELECT position FROM journal WHERE position > {after} AND position <= {until} ORDER BY position"

@@ -127,7 +127,8 @@ internal sealed partial class PostgresDatabase : IDatabase
         }
         catch (Exception error) when (PostgresDialect.ToFault(error) is Fault.Unavailable or Fault.Full)
         {
-            var (fault, state) = (PostgresDialect.ToFault(error), (error as PostgresException)?.SqlState);
+            var fault = PostgresDialect.ToFault(error);
+            var state = (error as PostgresException)?.SqlState;
 
             // PostgreSQL ends an idle transaction before it reads the next statement, also if that is COMMIT.
             var canBeRepeated = session is not { CanBeRepeated: false } || state == IdleInTransaction;

@@ -229,7 +229,8 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
 
     private async Task<DeskResponse> Change(DeskRequest request, ActivityId id, CancellationToken cancellation)
     {
-        var (activity, button) = (grains.Activity(id), ButtonIn(request));
+        var activity = grains.Activity(id);
+        var button = ButtonIn(request);
         if (button is "privat" or "ny-lenke" && RegistrationId.TryFrom(request.Text("hvem"), out var whose))
         {
             return await ShowLink(request, activity, whose, cancellation);

@@ -39,7 +39,9 @@ internal static class AttendanceSheet
 
     private static object[] RowOf(RegistrationView person, ImmutableArray<DateOnly> days, SiteWords site)
     {
-        var (details, words, yes) = (person.Details, DeskWords.In(site.Language), site["Ja", "Ja", "Yes"]);
+        var details = person.Details;
+        var words = DeskWords.In(site.Language);
+        var yes = site["Ja", "Ja", "Yes"];
         return
         [
             details?.Name ?? "",

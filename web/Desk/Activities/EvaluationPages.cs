@@ -157,7 +157,8 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
                 ? new EvaluationAnswer(question.Key, null, typed)
                 : new EvaluationAnswer(question.Key, request.Number(question.Key) ?? 0, null),
         ];
-        var (code, link) = (request.Line("kode", 40), request.Line("lenke", 100));
+        var code = request.Line("kode", 40);
+        var link = request.Line("lenke", 100);
         var answered = await grains
             .Evaluation(activity.Id)
             .Answer(

@@ -38,7 +38,8 @@ internal static class OfferingDates
                 cancellation
             )
         ).Dates.FirstOrDefault(one => one.Offering!.Id == id && one.Day == day);
-        var (place, text) = (offering.Facts.Place, offering.Facts.Texts.FirstOrDefault());
+        var place = offering.Facts.Place;
+        var text = offering.Facts.Texts.FirstOrDefault();
         (string, StringValues)[] fields =
         [
             ("tilbud", id.Value),

@@ -15,7 +15,8 @@ internal sealed class PartVersions(IGrainFactory grains) : IWrittenTogether
     /// <summary>Finds a text. For the organisers' editors.</summary>
     public async Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation)
     {
-        var (part, words) = (ProceedingsPages.PartOf(request.Values["del"]), request.At.Words);
+        var part = ProceedingsPages.PartOf(request.Values["del"]);
+        var words = request.At.Words;
         if (
             request.Id<ActivityId>() is not { } id
             || (await grains.Activity(id).Standing(request.By, cancellation)).Value

@@ -101,7 +101,8 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
             return null;
         }
 
-        var (part, words) = (PartOf(request.Values.GetValueOrDefault("del") ?? Minutes), request.At.Words);
+        var part = PartOf(request.Values.GetValueOrDefault("del") ?? Minutes);
+        var words = request.At.Words;
         var text = (await grains.Proceedings(id).Get(request.By, part, null, cancellation)).Value;
         var usualTitle = part switch
         {
@@ -130,7 +131,8 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
     /// <summary>Saves the text, and begins a news item with it if the form asks for that.</summary>
     private async Task<Outcome<DeskResponse>> Write(Edit edit, ActivityTexts found, CancellationToken cancellation)
     {
-        var (request, activity) = (edit.Request, found.Activity.Id);
+        var request = edit.Request;
+        var activity = found.Activity.Id;
         var text = found.Form.Bind(request) with { ErasesEarlier = request.ErasesEarlier };
         if (request.Button != "sak")
         {

@@ -34,7 +34,8 @@ internal sealed class ServiceEvaluationPages(IGrainFactory grains, PageRenderer 
             return await Show(request.With(request.At.Words.WhichServiceAsked), cancellation);
         }
 
-        var (id, words) = (request.Made<ActivityId>("act"), request.At.Words);
+        var id = request.Made<ActivityId>("act");
+        var words = request.At.Words;
         var series =
             $"{Series}{service}" is var name && name.Length > LongestSeries ? name[..LongestSeries].TrimEnd('-') : name;
         ActivityProfile profile = new(

@@ -94,7 +94,9 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
 
     private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
-        var (by, centre, begun) = (request.By, request.Organisation, request.At.Site.Now.AddHours(-12));
+        var by = request.By;
+        var centre = request.Organisation;
+        var begun = request.At.Site.Now.AddHours(-12);
         var before = PageQuery.Position<ActivityId>(request.Query["eldre"]) is var (dated, id)
             ? new ActivityCursor(dated, id)
             : null;

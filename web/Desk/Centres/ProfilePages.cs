@@ -84,7 +84,9 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
     /// <summary>The fields of a profile. With <paramref name="hours"/>, it has the telephone number and the address that the site shows.</summary>
     public static Form<CentreProfile> FormOf(DeskContext at, CentreView centre, CentreHours? hours)
     {
-        var (words, site, contact) = (at.Words, at.Site.Words, centre.Profile.Contact ?? CentreContact.None);
+        var words = at.Words;
+        var site = at.Site.Words;
+        var contact = centre.Profile.Contact ?? CentreContact.None;
         var profile = centre.Profile with
         {
             Contact = hours is null ? contact : contact with { Telephone = hours.Telephone, Address = hours.Address },

@@ -92,7 +92,8 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
     /// <summary>Says for all dates of one offering on the page that they go on, or takes that back.</summary>
     private async Task<DeskResponse> GoOn(DeskRequest request, ShownClosing closing, CancellationToken cancellation)
     {
-        var (here, answer) = (ShownClosing.AddressOf(request.At, closing.From, closing.Until), request.Text("svar"));
+        var here = ShownClosing.AddressOf(request.At, closing.From, closing.Until);
+        var answer = request.Text("svar");
         if (
             answer is not ("likevel" or "angre")
             || !OfferingId.TryFrom(request.Text("tilbud"), out var id)

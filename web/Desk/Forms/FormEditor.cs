@@ -127,7 +127,8 @@ internal sealed class FormEditor(
         CancellationToken cancellation
     )
     {
-        var (mine, theirs) = (request.Text(field.Name).Trim('\n'), field.Shown.Trim('\n'));
+        var mine = request.Text(field.Name).Trim('\n');
+        var theirs = field.Shown.Trim('\n');
         if (digest is not null && await histories.Find(request, form.History, cancellation) is { } history)
         {
             var recent = (await history.Before(long.MaxValue, RecentVersions)).Select(it => it.Number);

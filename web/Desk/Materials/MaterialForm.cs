@@ -15,7 +15,8 @@ internal static class MaterialForm
     /// <summary>Adds them, with one more link than is stored or typed.</summary>
     public static Form<UpdateContent> Materials(this Form<UpdateContent> form, UpdateContent stored, DeskRequest typed)
     {
-        var (words, site) = (typed.At.Words, typed.At.Site.Words);
+        var words = typed.At.Words;
+        var site = typed.At.Site.Words;
         var used =
             Enumerable
                 .Range(0, MediaLink.Most)
@@ -71,7 +72,8 @@ internal static class MaterialForm
     /// <summary>A link with what is known of it besides, such as the size of a podcast's file.</summary>
     private static MediaLink? LinkIn(DeskRequest request, int number, ImmutableArray<MediaLink> known)
     {
-        var (url, hasCaptions) = (request.Address($"lenke-{number}"), request.Has($"teksting-{number}"));
+        var url = request.Address($"lenke-{number}");
+        var hasCaptions = request.Has($"teksting-{number}");
         var before = known.FirstOrDefault(it => it.Url == url);
         return url is null
             ? null

@@ -32,7 +32,8 @@ internal static class EndedOfferingForm
     /// <summary>The stored facts with the texts of a merged form.</summary>
     public static OfferingFacts Read(OfferingForm stored, DeskRequest request)
     {
-        var (typed, times) = (stored.Form.Bind(request), stored.Facts.Times);
+        var typed = stored.Form.Bind(request);
+        var times = stored.Facts.Times;
         var exceptions = times.Exceptions.Select(
             (it, index) => it with { Reason = request.LineOrNull(NameOf(it, index)) }
         );

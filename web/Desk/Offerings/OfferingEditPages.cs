@@ -55,7 +55,8 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     /// <summary>Saves an offering. A new one or a draft can be published in the same step.</summary>
     private async Task<Outcome<DeskResponse>> Write(Edit edit, OfferingForm stored, CancellationToken cancellation)
     {
-        var (request, wasDraft) = (edit.Request, stored.Saved is null or { State: OfferingState.Draft });
+        var request = edit.Request;
+        var wasDraft = stored.Saved is null or { State: OfferingState.Draft };
 
         // A form with times was opened before the offering ended. It goes the usual way, and is refused.
         if (stored.Saved is { State: OfferingState.Ended } ended && !request.Form.ContainsKey("kl-fra-0"))
@@ -102,7 +103,8 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     /// <summary>Cancels one date, adds one, gives it another time, or lets it be as usual again.</summary>
     private async Task<DeskResponse> ChangeDate(DeskRequest request, OfferingView saved, CancellationToken cancellation)
     {
-        var (answer, reason) = (request.Text("svar"), request.LineOrNull("grunn"));
+        var answer = request.Text("svar");
+        var reason = request.LineOrNull("grunn");
         var hasOnlyReason = request.Has("grunn") && HoursForm.IsEmpty(request, "kl-fra", "kl-til");
         answer = answer switch
         {

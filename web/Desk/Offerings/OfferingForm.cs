@@ -101,11 +101,9 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
 
     internal OfferingForm WithForm(DeskRequest request, NetworkChoice networks)
     {
-        var (words, main, isPublic) = (
-            request.At.Words,
-            Languages.First(),
-            Saved?.State is OfferingState.Published or OfferingState.Paused
-        );
+        var words = request.At.Words;
+        var main = Languages.First();
+        var isPublic = Saved?.State is OfferingState.Published or OfferingState.Paused;
         Form<OfferingFacts> form = new(Facts)
         {
             Version = Saved?.Version ?? 0,
@@ -247,10 +245,13 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
     /// <param name="today">The current day.</param>
     internal (OfferingFacts? Facts, string? Error) Read(DeskRequest request, bool isDraft, DateOnly today)
     {
-        var (typed, texts, words) = (Form.Bind(request), TextsIn(request), request.At.Words);
+        var typed = Form.Bind(request);
+        var texts = TextsIn(request);
+        var words = request.At.Words;
         var (times, hasError) = TimesIn(request);
         var isOnRequest = request.Has("uten-tider") && (times.IsEmpty || !IsOnRequest);
-        var (first, last) = (HoursForm.Day(request.Line("forste-dag")), HoursForm.Day(request.Line("siste-dag")));
+        var first = HoursForm.Day(request.Line("forste-dag"));
+        var last = HoursForm.Day(request.Line("siste-dag"));
         var isOnline = request.Has("nett");
         var movesOnline = isOnline && (Saved is null || Facts.Place.Town is not null);
         var town = isOnline ? null : typed.Place.Town ?? (Saved is null ? Facts.Place.Town : null);
@@ -366,11 +367,9 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
     /// <summary>The stored times are seen at first, apart from how often they are. One empty time is folded away.</summary>
     private Field TimeField(int index, DeskContext at)
     {
-        var (words, time, shown) = (
-            at.Words,
-            Facts.Times.Times.ElementAtOrDefault(index),
-            Math.Max(1, Facts.Times.Times.Length)
-        );
+        var words = at.Words;
+        var time = Facts.Times.Times.ElementAtOrDefault(index);
+        var shown = Math.Max(1, Facts.Times.Times.Length);
         var days = HoursForm.Days.Select(it => (ValueOf(it), NorwegianDates.Capital(at.Site.Words.Of(it))));
         var often = Field.Radios(
             time is null || shown == 1 ? words.HowOften : words.Said(time, at.Site.Words),
@@ -415,7 +414,8 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
             var days = HoursForm
                 .Days.Where(day => request.Form[$"dag-{index}"].Contains(ValueOf(day)))
                 .ToImmutableArray();
-            var (starts, ends) = ($"kl-fra-{index}", $"kl-til-{index}");
+            var starts = $"kl-fra-{index}";
+            var ends = $"kl-til-{index}";
             if (days.IsEmpty && request.Line(starts).Length + request.Line(ends).Length == 0)
             {
                 continue;

@@ -74,7 +74,8 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
         List<WeeklyTime> times = [];
         foreach (var (index, day) in Days.Index())
         {
-            var (starts, ends) = ($"{Starts}{index}", $"{Ends}{index}");
+            var starts = $"{Starts}{index}";
+            var ends = $"{Ends}{index}";
             var isUnchanged =
                 (Time(request.Line(starts)), End(request.Line(ends))) == (TimeOn(day)?.Starts, TimeOn(day)?.Ends);
             if (index < Workdays && isUnchanged && !IsEmpty(request, AllStart, AllEnd))
@@ -120,7 +121,8 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
 
     internal Form<CentreHours> FormOf(DeskContext at)
     {
-        var (words, site) = (at.Words, at.Site.Words);
+        var words = at.Words;
+        var site = at.Site.Words;
         return new Form<CentreHours>(Hours)
         {
             Version = Version,

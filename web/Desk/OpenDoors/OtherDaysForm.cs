@@ -25,7 +25,9 @@ internal static class OtherDaysForm
     /// <summary>The new exception, or what is wrong with the form. Without a button, as after Enter, it is open if the form has times.</summary>
     public static (WeeklyException? Exception, string? Error) Read(DeskRequest request)
     {
-        var (words, answer, until) = (request.At.Words, request.Text("svar"), HoursForm.Day(request.Line("dag-til")));
+        var words = request.At.Words;
+        var answer = request.Text("svar");
+        var until = HoursForm.Day(request.Line("dag-til"));
         if (
             HoursForm.Day(request.Line("dag-fra")) is not { } date
             || (until is null && request.Line("dag-til").Length > 0)

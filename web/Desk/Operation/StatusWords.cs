@@ -129,7 +129,8 @@ internal static class StatusWords
                 return words[$"{name} svarer ikke.", $"{name} svarar ikkje.", $"{name} is not responding."];
             }
 
-            var (size, time) = (RoundedUp(facts.Bytes / 1e6), RoundedUp(facts.RoundTrip.TotalMilliseconds));
+            var size = RoundedUp(facts.Bytes / 1e6);
+            var time = RoundedUp(facts.RoundTrip.TotalMilliseconds);
             return words[
                 $"{name} {facts.Version}, {size} MB, svarer på {time} ms.",
                 $"{name} {facts.Version}, {size} MB, svarar på {time} ms.",

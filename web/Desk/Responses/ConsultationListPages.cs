@@ -216,7 +216,8 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         CancellationToken cancellation
     )
     {
-        var (request, profile) = (edit.Request, model.Form.Bind(edit.Request));
+        var request = edit.Request;
+        var profile = model.Form.Bind(edit.Request);
         if (DeadlineFields.Main.HasUnusableHour(request) || DeadlineFields.Notes.HasUnusableHour(request))
         {
             return DeskWords.Unreadable(request.At.Words.GiveDayAndHour);

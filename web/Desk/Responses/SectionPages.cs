@@ -118,7 +118,8 @@ internal sealed class SectionPages(
 
     private async Task<Outcome<DeskResponse>> Write(Edit edit, SectionModel shown, CancellationToken cancellation)
     {
-        var (request, typed) = (edit.Request, shown.Form.Bind(edit.Request));
+        var request = edit.Request;
+        var typed = shown.Form.Bind(edit.Request);
         var text = typed with
         {
             Text = typed.Text?.NormalizeLeniently() ?? "",

@@ -22,7 +22,8 @@ internal sealed class CentreSetupPages(IGrainFactory grains, PageRenderer render
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
-        var (site, id) = (request.At.Site, request.Id<OrganisationId>());
+        var site = request.At.Site;
+        var id = request.Id<OrganisationId>();
         if (site.Centres.Concat(site.ClosedCentres).FirstOrDefault(it => it.Id == id) is not { } centre)
         {
             return DeskResponse.To(DeskLinks.Operation);

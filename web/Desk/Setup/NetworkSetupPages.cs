@@ -65,7 +65,8 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
     /// <summary>Adds a network after the operator has seen its id.</summary>
     private async Task<DeskResponse> Add(DeskRequest request, CancellationToken cancellation)
     {
-        var (words, profile) = (request.At.Words, ProfileIn(request));
+        var words = request.At.Words;
+        var profile = ProfileIn(request);
         var hasId = NetworkId.TryFrom(OperationPages.IdFor(request, "navn"), out var id);
         var question = request.At.Site.NationalNetwork switch
         {

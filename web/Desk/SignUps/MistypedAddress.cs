@@ -63,7 +63,8 @@ internal static class MistypedAddress
     private static bool IsOneSlip(string typed, string meant)
     {
         var same = typed.Zip(meant).TakeWhile(it => it.First == it.Second).Count();
-        var (rest, right) = (typed[same..], meant[same..]);
+        var rest = typed[same..];
+        var right = meant[same..];
         return rest.Length == right.Length
                 ? rest.Length > 0
                     && (

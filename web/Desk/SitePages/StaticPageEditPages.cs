@@ -58,7 +58,8 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
             request.Values["side"] == New
                 ? SiteLinks.Slug(request.Line("tittel-side", int.MaxValue))
                 : request.Values["side"];
-        var (isNamed, words) = (PageId.TryFrom(name, out var id), request.At.Words);
+        var isNamed = PageId.TryFrom(name, out var id);
+        var words = request.At.Words;
         var page = isNamed ? (await grains.Page(id).Get(cancellation)).Value : null;
         var onlyLanguage = isNamed ? StaticPages.LanguageOf(id) : null;
         var language = words.IsEnglish && onlyLanguage is not null ? "nb" : words.Language; // the Sámi and easy-read pages have no English text

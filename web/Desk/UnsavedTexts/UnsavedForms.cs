@@ -190,7 +190,9 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     /// <summary>Moves a text to the bin, brings it back, or erases it.</summary>
     private async Task<DeskResponse> Discard(DeskRequest request, CancellationToken cancellation)
     {
-        var (texts, by, organisation) = (grains.UnsavedTexts, request.By, request.At.Organisation);
+        var texts = grains.UnsavedTexts;
+        var by = request.By;
+        var organisation = request.At.Organisation;
         TypedForm text = new(request.Line("skjema", 500), request.Line("nummer", 100));
         var page = FormOrigin.IsOfTheDesk(request.Text("side"), request.At) ? request.Text("side") : request.At.Home;
         switch (request.Button)

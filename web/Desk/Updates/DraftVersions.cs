@@ -28,11 +28,9 @@ internal sealed class DraftVersions(IGrainFactory grains) : IWrittenTogether
             return null;
         }
 
-        var (grain, title, address) = (
-            grains.Update(id),
-            update.Content.Texts.FirstOrDefault()?.Title ?? "",
-            $"{request.At.Home}/saker/{id}"
-        );
+        var grain = grains.Update(id);
+        var title = update.Content.Texts.FirstOrDefault()?.Title ?? "";
+        var address = $"{request.At.Home}/saker/{id}";
         if (request.Values["del"] == Published && update.State == UpdateState.Published)
         {
             return new(title, address, update.Revision)

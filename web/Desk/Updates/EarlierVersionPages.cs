@@ -155,7 +155,8 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
             return null;
         }
 
-        var (then, now) = (version.Content, update.Content);
+        var then = version.Content;
+        var now = update.Content;
         var isCorrected =
             then.Texts.Any(old => !now.Texts.Any(text => (text.Title, text.Body) == (old.Title, old.Body)))
             || (then.Byline is not null && then.Byline != now.Byline)

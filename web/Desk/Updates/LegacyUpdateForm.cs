@@ -48,7 +48,9 @@ internal static class LegacyUpdateForm
     /// <summary>Null if somebody else has changed this language, too.</summary>
     private static bool? ReplacesText(string language, Form form, DeskRequest request)
     {
-        var (title, body, before) = ($"tittel-{language}", $"tekst-{language}", request.Text($"fra-{language}"));
+        var title = $"tittel-{language}";
+        var body = $"tekst-{language}";
+        var before = request.Text($"fra-{language}");
         if (before == DigestOf(form[title].Read(request), request.Text(body, int.MaxValue)))
         {
             return false;

@@ -28,11 +28,9 @@ internal static class UpdateForm
     /// <param name="networks">The networks that the organisation is a member of.</param>
     public static Form<UpdateContent> Of(DeskRequest typed, UpdateView? saved, NetworkChoice networks)
     {
-        var (content, words, isOut) = (
-            saved?.Content ?? new(Texts: [], Topics: [], Tags: [], Networks: []),
-            typed.At.Words,
-            saved?.State == UpdateState.Published
-        );
+        var content = saved?.Content ?? new(Texts: [], Topics: [], Tags: [], Networks: []);
+        var words = typed.At.Words;
+        var isOut = saved?.State == UpdateState.Published;
         Form<UpdateContent> form = new(content)
         {
             Version = saved?.Version ?? 0,
@@ -102,10 +100,8 @@ internal static class UpdateForm
 
     public static IEnumerable<Field> FieldsOf(UpdateText text, DeskWords words, bool isOnly)
     {
-        var (language, suffix) = (
-            text.Language,
-            isOnly && !words.IsEnglish ? "" : $" ({words.NameOfLanguage(text.Language)})"
-        );
+        var language = text.Language;
+        var suffix = isOnly && !words.IsEnglish ? "" : $" ({words.NameOfLanguage(text.Language)})";
         var title = Field.For(UpdateTextFields.Title, words.Title + suffix, $"tittel-{language}", text.Title);
         var body = Field.For(UpdateTextFields.Body, words.Text + suffix, $"tekst-{language}", text.Body);
         return

@@ -198,11 +198,9 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
 
     private async Task<Outcome<DeskResponse>> Write(Edit edit, UpdateFormModel model, CancellationToken cancellation)
     {
-        var (request, update, publishes) = (
-            edit.Request,
-            grains.Update(model.Id),
-            edit.Request.Button is "publiser" or "na"
-        );
+        var request = edit.Request;
+        var update = grains.Update(model.Id);
+        var publishes = edit.Request.Button is "publiser" or "na";
         var content = model.Form.Bind(request).WithPictures(model.Gallery.Pictures(edit)) with { Files = edit.Files };
         if (UpdateForm.OnlyShows(request))
         {
@@ -318,10 +316,8 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     private async Task<DeskResponse> Shown(DeskRequest request, UpdateView update, CancellationToken cancellation)
     {
         await MarkRead(request, update, cancellation);
-        var (grain, hasChanged) = (
-            grains.Update(update.Id),
-            update.Unconfirmed.Any(it => it.Centre == request.Organisation)
-        );
+        var grain = grains.Update(update.Id);
+        var hasChanged = update.Unconfirmed.Any(it => it.Centre == request.Organisation);
         var accepted = hasChanged
             ? (await grain.AcceptedBy(request.By, request.Organisation, cancellation)).Value
             : null;

@@ -58,7 +58,9 @@ internal sealed record MergedText(
 
         void Finish(string end)
         {
-            var (text, one, other) = (merged.ToString(), mine.ToString(), theirs.ToString());
+            var text = merged.ToString();
+            var one = mine.ToString();
+            var other = theirs.ToString();
             if (isConflict)
             {
                 places.Add((one.Trim(), other.Trim()));

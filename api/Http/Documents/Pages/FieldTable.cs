@@ -66,7 +66,8 @@ internal sealed class FieldTable(JsonElement document)
             : [];
         foreach (var member in properties.EnumerateObject().OrderByDescending(it => needed.Contains(it.Name)))
         {
-            var (name, list) = ($"{within}{member.Name}", ItemsOf(member.Value));
+            var name = $"{within}{member.Name}";
+            var list = ItemsOf(member.Value);
             Row(rows, name, null, needed.Contains(member.Name), member.Value, member.Value);
 
             // A recursive type is listed once.

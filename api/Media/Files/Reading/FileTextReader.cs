@@ -171,7 +171,8 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
     /// <summary>This program with another task. It gets no secrets from the environment.</summary>
     private static ProcessStartInfo Program(string mediaType, long length)
     {
-        var (own, library) = (Environment.ProcessPath!, typeof(FileTextReader).Assembly.Location);
+        var own = Environment.ProcessPath!;
+        var library = typeof(FileTextReader).Assembly.Location;
         ProcessStartInfo start = new(own)
         {
             RedirectStandardInput = true,

@@ -58,7 +58,8 @@ internal sealed class PrivateLinks(Func<string, string> digest)
     /// <summary>Makes the current code of a link work, if an earlier release stored none or had another secret; nothing if it works.</summary>
     public Statement[] Activate(Registrant who, LinkKind kind)
     {
-        var (id, link) = (who.Registration.Value, Stored(who.Registration, kind, who.Links[kind].Salt));
+        var id = who.Registration.Value;
+        var link = Stored(who.Registration, kind, who.Links[kind].Salt);
         if (link == who.Links[kind])
         {
             return [];

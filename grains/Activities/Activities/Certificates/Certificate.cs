@@ -78,7 +78,8 @@ internal sealed record Certificate(
     /// <summary>Parallel sessions count once, and only those on days on which the person was there.</summary>
     private TimeSpan Filled(ImmutableArray<ShownSession> programme)
     {
-        var (filled, until) = (TimeSpan.Zero, DateTimeOffset.MinValue);
+        var filled = TimeSpan.Zero;
+        var until = DateTimeOffset.MinValue;
         var attended = Registration.Days is not { IsEmpty: false } days
             ? programme
             : programme.Where(it => days.Contains(PlannedDays.Of(it.Starts, Facts.Times.Starts!.Value)));

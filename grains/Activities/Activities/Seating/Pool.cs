@@ -185,7 +185,8 @@ internal sealed record Pool
     /// <summary>The shares that have fewer free seats once this party is seated: its own, or all of them if it uses common seats.</summary>
     private IEnumerable<string> Reduced(string share, int party)
     {
-        var (held, kept) = (Held.GetValueOrDefault(share), Kept.GetValueOrDefault(share));
+        var held = Held.GetValueOrDefault(share);
+        var kept = Kept.GetValueOrDefault(share);
         return Math.Max(0, held + party - kept) > Math.Max(0, held - kept) ? Kept.Keys.Prepend(Everybody) : [share];
     }
 

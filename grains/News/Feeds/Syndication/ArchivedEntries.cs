@@ -126,7 +126,8 @@ internal sealed class ArchivedEntries(
 
     private async Task<Update> StateAt(string stream, long version, CancellationToken cancellation)
     {
-        var (state, known) = (concept.Empty, 0L);
+        var state = concept.Empty;
+        var known = 0L;
         while (known < version)
         {
             var events = await store.Read(stream, known, (int)Math.Min(Page, version - known), cancellation);

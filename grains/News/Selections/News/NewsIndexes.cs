@@ -106,7 +106,8 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
 
     private static NewsItem ItemOf(IRow row, Dictionary<NewsLabel, NewsLabel> shared)
     {
-        var (place, published) = (row.Long("place"), row.Time("published"));
+        var place = row.Long("place");
+        var published = row.Time("published");
         var isOld = Standing.IsOld(row.Long("stands"), place);
         var joined = isOld ? published.UtcTicks : Math.Max(published.UtcTicks, row.Time("joined").UtcTicks);
         var labels = (row.TextOrNull("labels")?.Split(Separator) ?? [])

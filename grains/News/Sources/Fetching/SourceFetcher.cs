@@ -26,7 +26,8 @@ internal sealed partial class SourceFetcher(
     /// <exception cref="OperationCanceledException">The caller has cancelled.</exception>
     public async Task<FetchResult> Fetch(FetchRequest request, CancellationToken cancellation)
     {
-        var (address, moved) = (request.Address, (Uri?)null);
+        var address = request.Address;
+        Uri? moved = null;
         var forGood = true;
         for (var i = 0; i <= options.MostRedirects; i++)
         {
@@ -114,7 +115,8 @@ internal sealed partial class SourceFetcher(
         CancellationToken cancellation
     )
     {
-        var (at, largest) = (request.Address, request.Largest ?? options.Largest);
+        var at = request.Address;
+        var largest = request.Largest ?? options.Largest;
         if (response.Content.Headers.ContentLength > largest)
         {
             return new FetchResult.Failed(FetchFailure.TooLarge);

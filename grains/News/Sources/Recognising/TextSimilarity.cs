@@ -44,7 +44,8 @@ internal static class TextSimilarity
     /// </summary>
     public static double Of(string one, string other)
     {
-        var (a, b) = (Fingerprint.Normal(one), Fingerprint.Normal(other));
+        var a = Fingerprint.Normal(one);
+        var b = Fingerprint.Normal(other);
         if (a == b)
         {
             return a.Length == 0 ? 0 : 1;
@@ -55,7 +56,8 @@ internal static class TextSimilarity
             return 0;
         }
 
-        var (runs, others) = (Runs(a), Runs(b));
+        var runs = Runs(a);
+        var others = Runs(b);
         var common = runs.Count(others.Contains);
         return (double)common / (runs.Count + others.Count - common);
     }
@@ -66,7 +68,8 @@ internal static class TextSimilarity
     /// </summary>
     public static double OfEvents(string one, string other)
     {
-        var (a, b) = (Rare(one), Rare(other));
+        var a = Rare(one);
+        var b = Rare(other);
         var common = a.Count(b.Contains);
         return common < FewestInCommon ? 0 : (double)common / Math.Min(a.Count, b.Count);
     }

@@ -112,7 +112,8 @@ internal sealed record CleanText(
     /// <summary>Shortens the text after the last block that fits.</summary>
     private static CleanText Cut(IReadOnlyList<TextBlock> blocks, MarkdownText markdown)
     {
-        var (kept, length) = (0, 0);
+        var kept = 0;
+        var length = 0;
         while (kept < blocks.Count && (length += blocks[kept].Markdown.Length + 2) <= LongestBody - 2)
         {
             kept++;

@@ -92,7 +92,8 @@ internal static partial class Titles
             return text;
         }
 
-        var (at, word) = (0, 0);
+        var at = 0;
+        var word = 0;
         for (var next = 0; next < longest; next += StringInfo.GetNextTextElementLength(text, next))
         {
             at = next;

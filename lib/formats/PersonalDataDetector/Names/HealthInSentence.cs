@@ -14,8 +14,10 @@ internal sealed class HealthInSentence(Sentence sentence, string known, bool isN
     /// <summary>The health-related word closest to a name. For a person with a title or office, only words about somebody's own health count.</summary>
     public Word? Nearest(PersonName name)
     {
-        var (places, words) = ((name.HasAnOffice ? _own : _any).Value, sentence.Words);
-        var (before, after) = (places.AsSpan().BinarySearch(name.First), places.AsSpan().BinarySearch(name.Last + 1));
+        var places = (name.HasAnOffice ? _own : _any).Value;
+        var words = sentence.Words;
+        var before = places.AsSpan().BinarySearch(name.First);
+        var after = places.AsSpan().BinarySearch(name.Last + 1);
         before = (before < 0 ? ~before : before) - 1;
         after = after < 0 ? ~after : after;
         Word? left = before >= 0 ? words[places[before]] : null,

@@ -36,8 +36,11 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
     /// <param name="hasOtherColours">True if white letters may have a background that the cell's format does not say.</param>
     public (string Text, bool IsInvisible) Read(XmlReader xml, bool hasOtherColours)
     {
-        var (type, style) = (xml.Attribute("t"), styles.Of(xml.Number("s") ?? 0));
-        var (value, inline, hasFormula) = (default(string), default(ExcelText?), false);
+        var type = xml.Attribute("t");
+        var style = styles.Of(xml.Number("s") ?? 0);
+        string? value = null;
+        ExcelText? inline = null;
+        var hasFormula = false;
         foreach (var element in xml.Children())
         {
             hasFormula |= element == "f";
@@ -113,7 +116,8 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
 
     private static (string Text, bool? IsStruck) RunOf(XmlReader xml)
     {
-        var (text, isStruck) = ("", default(bool?));
+        var text = "";
+        bool? isStruck = null;
         foreach (var element in xml.Children())
         {
             isStruck = element == "rPr" ? ExcelStyles.FontOf(xml).IsStruck : isStruck;

@@ -38,7 +38,8 @@ internal sealed class ExcelSheet(SeenTable table, SheetLayout layout, ExcelCells
     private bool ReadCells(XmlReader xml, int number, bool isRowHidden)
     {
         Array.Fill(cells, "");
-        var (column, hasAny) = (-1, false);
+        var column = -1;
+        var hasAny = false;
         foreach (var _ in xml.Children("c"))
         {
             column = SheetLayout.ColumnOf(xml.Attribute("r")) ?? column + 1;

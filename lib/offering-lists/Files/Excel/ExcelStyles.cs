@@ -41,7 +41,8 @@ internal sealed class ExcelStyles
     /// <summary>Reads a font, or the properties of a part of a text.</summary>
     public static (bool IsStruck, bool IsWhite) FontOf(XmlReader xml)
     {
-        var (isStruck, isWhite) = (false, false);
+        var isStruck = false;
+        var isWhite = false;
         foreach (var element in xml.Children())
         {
             isStruck |= element == "strike" && xml.IsOn();

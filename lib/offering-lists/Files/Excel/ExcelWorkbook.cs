@@ -40,7 +40,8 @@ internal static class ExcelWorkbook
     )
     {
         List<(string, string?, bool)> sheets = [];
-        var (open, isFrom1904) = (0, false);
+        var open = 0;
+        var isFrom1904 = false;
         using var xml = package.Open(main);
         foreach (var element in xml.Children())
         {

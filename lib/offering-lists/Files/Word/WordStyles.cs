@@ -22,7 +22,9 @@ internal sealed class WordStyles
         using var xml = part;
         foreach (var _ in xml?.Children("style") ?? [])
         {
-            var (id, look, basedOn) = (xml!.Attribute("styleId") ?? "", default(TextLook), default(string));
+            var id = xml!.Attribute("styleId") ?? "";
+            TextLook look = default;
+            string? basedOn = null;
             foreach (var element in xml!.Children())
             {
                 basedOn = element == "basedOn" ? xml!.Attribute("val") : basedOn;

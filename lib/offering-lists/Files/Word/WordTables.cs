@@ -170,7 +170,11 @@ internal sealed class WordTables(WordStyles styles)
     private Row? ReadRow(XmlReader xml, int number, ref WordCell[] above)
     {
         List<WordCell> cells = [];
-        var (column, isDeleted, isHidden, hasText, hasHiddenText) = (0, false, false, false, false);
+        var column = 0;
+        var isDeleted = false;
+        var isHidden = false;
+        var hasText = false;
+        var hasHiddenText = false;
         foreach (var element in Within(xml, "tc", "trPr").Take(MostCells + 1))
         {
             if (element == "trPr")
@@ -188,7 +192,8 @@ internal sealed class WordTables(WordStyles styles)
             }
 
             var (text, span, from) = ReadCell(xml);
-            var (start, own) = (column, text.ToString());
+            var start = column;
+            var own = text.ToString();
             column += span;
             (hasText, hasHiddenText) = (
                 hasText || (from is null && own.Length > 0),
@@ -222,7 +227,8 @@ internal sealed class WordTables(WordStyles styles)
     private (WordText Text, int Span, string? From) ReadCell(XmlReader xml)
     {
         WordText text = new(styles, ReadTable);
-        var (span, from) = (1, default(string));
+        var span = 1;
+        string? from = null;
         foreach (var element in xml.Children())
         {
             if (element != "tcPr")

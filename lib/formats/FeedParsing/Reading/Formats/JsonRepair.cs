@@ -12,7 +12,8 @@ internal static class JsonRepair
     {
         StringBuilder mended = new(text.Length + 16);
         Stack<char> open = new();
-        var (inText, escaped) = (false, false);
+        var inText = false;
+        var escaped = false;
         var whole = (Length: 0, Closing: "");
         foreach (var c in text)
         {
