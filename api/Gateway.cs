@@ -36,7 +36,6 @@ namespace NetworkBackend.Api;
 internal static class Gateway
 {
     /// <param name="services">The container.</param>
-    /// <param name="options">The options.</param>
     /// <param name="whole">False for a process that only serves health checks.</param>
     public static IServiceCollection AddGateway(
         this IServiceCollection services,

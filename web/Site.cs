@@ -17,8 +17,6 @@ internal sealed class Site(IEnumerable<ISiteSection> sections, SiteDirectory dir
     /// <param name="path">The path, with the language prefix.</param>
     /// <param name="query">The parsed query string.</param>
     /// <param name="host">The public scheme and host.</param>
-    /// <param name="now">The current time.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     /// <returns>The page, a redirect, or the reason why there is none.</returns>
     public async Task<Outcome<SitePage>> Page(
         string path,

@@ -19,9 +19,7 @@ internal static class FormWithFiles
     /// </summary>
     private const long Largest = 10 * FileIntake.Largest;
 
-    /// <param name="http">The request.</param>
     /// <param name="by">An editor of the organisation.</param>
-    /// <param name="organisation">The organisation.</param>
     /// <param name="largest">The maximum size of everything besides the files, in bytes.</param>
     public static async Task<(IFormCollection Form, Problem? Problem)> Read(
         HttpContext http,

@@ -36,7 +36,6 @@ internal static class SessionCookies
         ];
     }
 
-    /// <param name="http">The request.</param>
     /// <param name="session">The key that was issued for the session.</param>
     /// <param name="isShared">True on a shared computer: the cookie is deleted when the browser closes.</param>
     public static void Begin(HttpContext http, KeyView session, bool isShared)

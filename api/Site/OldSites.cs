@@ -16,7 +16,6 @@ internal sealed class OldSites(IGrainFactory grains) : ISingleton
     private static readonly string[] ids = ["p", "page_id", "attachment_id", "cat"];
 
     /// <summary>The path on this site; null if no earlier site had the URL.</summary>
-    /// <param name="http">The request.</param>
     /// <param name="isOnlyOfHost">True if this site has a page there, too, so that only what the same host had before counts.</param>
     public async Task<string?> Find(HttpContext http, bool isOnlyOfHost)
     {

@@ -9,7 +9,6 @@ namespace NetworkBackend.Api.Site;
 /// <param name="Query">The parsed query string.</param>
 internal sealed record PageAddress(string Host, string Path, PageQuery Query)
 {
-    /// <param name="request">The request.</param>
     /// <param name="path">The main path of the page, if the request uses another one.</param>
     public static PageAddress Of(HttpRequest request, string? path = null)
     {

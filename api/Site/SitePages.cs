@@ -18,7 +18,6 @@ internal sealed class SitePages(
 ) : ISingleton
 {
     /// <summary>Serves the page at the URL of the request, or an error.</summary>
-    /// <param name="http">The request.</param>
     /// <param name="path">The main path of the page, if the request uses another one.</param>
     public async Task Show(HttpContext http, string? path = null)
     {

@@ -10,7 +10,6 @@ internal static class ShiftedDigits
     /// <summary>In characters. A longer text with letters is small print, whose URLs must stay as they are.</summary>
     private const int LongestIndex = 12;
 
-    /// <param name="text">The text.</param>
     /// <param name="shift">The element around it: <c>sup</c>, <c>sub</c>, or null for neither.</param>
     public static string Of(string text, string? shift)
     {

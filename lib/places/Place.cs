@@ -1,7 +1,6 @@
 namespace NetworkBackend.Places;
 
 /// <summary>A municipality or town.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="Area">Its county; the municipality where a county has two places of this name.</param>
 /// <param name="Latitude">In degrees (WGS 84).</param>
 /// <param name="Longitude">In degrees (WGS 84).</param>

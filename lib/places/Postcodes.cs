@@ -15,7 +15,6 @@ internal sealed record PostcodeSeries(int First, int Last, Place Place)
 }
 
 /// <summary>Where a postcode is.</summary>
-/// <param name="Place">Its place.</param>
 /// <param name="IsKnown">False if the list lacks the code, so that the place is that of a code near it.</param>
 internal sealed record Postcode(Place Place, bool IsKnown);
 

@@ -14,7 +14,6 @@ internal sealed class BackupRoom(IDatabaseCopy copy, Func<string, DiskSpace?> me
 
     /// <summary>Deletes the oldest backups if that makes room for the next, but never the newest whole one.</summary>
     /// <param name="backups">The regular backups in one folder, the newest first.</param>
-    /// <param name="cancellation">Interrupts it.</param>
     /// <exception cref="StartRefusedException">The next backup cannot fit. None was deleted.</exception>
     public async Task Make(IReadOnlyList<DirectoryInfo> backups, CancellationToken cancellation)
     {
@@ -52,7 +51,6 @@ internal sealed class BackupRoom(IDatabaseCopy copy, Func<string, DiskSpace?> me
     /// <summary>Warns unless the coming backups fit, with one to spare, so that the warning comes in time.</summary>
     /// <param name="newest">The backup that was just made. It is valid even if this fails.</param>
     /// <param name="toCome">The number of backups that will be added before the first is deleted for its age.</param>
-    /// <param name="cancellation">Interrupts it.</param>
     public Task Forecast(DirectoryInfo newest, int toCome, CancellationToken cancellation) =>
         Try(async () => await Store(await Shortfall(newest, toCome, cancellation)));
 

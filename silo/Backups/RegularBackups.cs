@@ -16,7 +16,6 @@ internal sealed partial class RegularBackups(Backup backup, BackupRoom room, Tim
     /// <param name="kept">The number of backups to keep, with the new one.</param>
     /// <param name="withSecrets">True to include the secrets.</param>
     /// <param name="say">Called with each line of output.</param>
-    /// <param name="cancellation">Interrupts it.</param>
     /// <exception cref="StartRefusedException">The backup failed, or another one is being made there.</exception>
     public async Task Add(string folder, int kept, bool withSecrets, Action<string> say, CancellationToken cancellation)
     {

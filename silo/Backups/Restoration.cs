@@ -9,7 +9,6 @@ internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Se
     /// <param name="backup">The folder of the backup, or that of the regular ones.</param>
     /// <param name="isKeyLost">True if the journal key is lost, so that the event log cannot be verified before the key is replaced.</param>
     /// <param name="say">Called with each line of output.</param>
-    /// <param name="cancellation">Interrupts it.</param>
     /// <exception cref="StartRefusedException">The backup is incomplete, or the target is not empty.</exception>
     public async Task Run(string backup, bool isKeyLost, Action<string> say, CancellationToken cancellation)
     {

@@ -13,7 +13,6 @@ namespace NetworkBackend.Silo.Backups;
 /// </summary>
 /// <param name="options">The installation, whose data folder holds the scratch folder.</param>
 /// <param name="original">Its database, which gets the time of the success.</param>
-/// <param name="secrets">Its secrets.</param>
 /// <param name="clock">The time.</param>
 /// <param name="say">Called with each line of output.</param>
 internal sealed class TrialRestore(

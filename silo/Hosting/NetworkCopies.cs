@@ -69,7 +69,6 @@ public static class NetworkCopies
     /// <param name="folder">A backup, or a folder of regular backups, of which the newest is tried.</param>
     /// <param name="scratchDatabase">For PostgreSQL: an empty database, by its name or a connection string.</param>
     /// <param name="say">Called with each line of output.</param>
-    /// <param name="cancellation">Interrupts it.</param>
     /// <exception cref="SiloRefusedException">The backup cannot be restored.</exception>
     public static Task TryRestore(
         SiloSettings settings,

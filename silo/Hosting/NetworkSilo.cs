@@ -182,7 +182,6 @@ public static class NetworkSilo
     }
 
     /// <summary>Prepares the database and runs the host until it is stopped.</summary>
-    /// <param name="host">The host.</param>
     /// <param name="say">Called before each slow step of an upgrade.</param>
     /// <param name="progress">Called with the number of replayed events, and of all events, during a rebuild.</param>
     /// <exception cref="SiloRefusedException">The database cannot be used, another process has taken it, or it was replaced by an older copy.</exception>

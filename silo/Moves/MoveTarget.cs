@@ -114,7 +114,6 @@ internal sealed class MoveTarget(IDatabase database)
 
     /// <summary>Prevents further starts on the target, so that it cannot run beside the source. Safe to repeat.</summary>
     /// <param name="source">The database that was migrated.</param>
-    /// <param name="cancellation">Interrupts it.</param>
     /// <exception cref="StartRefusedException">The target belongs to another installation, or a server runs on it.</exception>
     public async Task TakeBack(IDatabase source, CancellationToken cancellation)
     {

@@ -59,7 +59,6 @@ internal sealed partial class ErasedTables(
 
     /// <summary>Writes the tables anew if that is due, and possible now. One call at a time.</summary>
     /// <param name="now">The time, which decides whether it is night.</param>
-    /// <param name="cancellation">Interrupts it.</param>
     /// <returns>False if erased rows may still be in the files.</returns>
     public async Task<bool> RunIfDue(DateTimeOffset now, CancellationToken cancellation)
     {

@@ -162,7 +162,6 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         };
 
     /// <summary>Renders the clause as an SQL condition for a row <c>d</c>.</summary>
-    /// <param name="clause">The clause.</param>
     /// <param name="values">The values of the statement. Those of the condition are added.</param>
     private static string Fits(Clause clause, List<object?> values)
     {

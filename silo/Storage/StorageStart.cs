@@ -47,7 +47,6 @@ internal sealed class StorageStart(
 
     /// <summary>Does the slow part before a start, which then has nothing left to do. Repeated or concurrent runs do it once.</summary>
     /// <param name="progress">Hears of the slow steps.</param>
-    /// <param name="cancellation">Interrupts it.</param>
     /// <returns>The applied migrations, and whether the read model was rebuilt.</returns>
     /// <exception cref="StartRefusedException">The database cannot be used; the message says why in one sentence.</exception>
     public Task<(ImmutableArray<Script> Applied, bool Rebuilt)> PrepareAhead(

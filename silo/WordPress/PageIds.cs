@@ -16,7 +16,6 @@ internal static partial class PageIds
     private const string New = "ny";
 
     /// <summary>Possible ids, the best first. The last ones are unique within the site, and on this server.</summary>
-    /// <param name="page">The page.</param>
     /// <param name="path">The part of its URL to name it after: the last one, or the whole path where other pages end in the same.</param>
     /// <param name="centre">The centre that it belongs to; null for the whole network.</param>
     /// <param name="digest">A text that only this page has.</param>

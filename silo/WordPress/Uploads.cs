@@ -21,7 +21,6 @@ internal sealed partial class Uploads
         StringComparer.Ordinal
     );
 
-    /// <param name="export">The export.</param>
     /// <param name="folder">A copy of the folder <c>wp-content/uploads</c>; null if there is none.</param>
     public Uploads(WordPressExport export, string? folder)
     {
@@ -69,7 +68,6 @@ internal sealed partial class Uploads
 
     /// <summary>The uploads that a text shows as pictures, in their order, without repetitions. Also those that the export does not list.</summary>
     /// <param name="item">The post or page.</param>
-    /// <param name="text">Its text.</param>
     /// <param name="shown">The URLs of the pictures that are for readers, as opposed to emoji and trackers.</param>
     public IEnumerable<WordPressItem> ShownIn(WordPressItem item, WordPressText text, IEnumerable<string> shown) =>
         At(text, shown).Concat(InGalleries(item, text)).DistinctBy(it => it.Upload!.Address);

@@ -26,11 +26,9 @@ internal sealed class WordPressDocuments(IGrainFactory grains, FileIntake intake
     /// <summary>Takes the documents that a text links to, and reports those that cannot be taken.</summary>
     /// <param name="text">The text, or an upload itself.</param>
     /// <param name="owner">Its centre.</param>
-    /// <param name="site">The site.</param>
     /// <param name="uploads">Its files.</param>
     /// <param name="left">What stays behind.</param>
     /// <param name="mayStore">False to find only what an earlier import has stored.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     public async Task<ImmutableArray<AttachedFile>> Take(
         ImportedText text,
         OrganisationId owner,

@@ -207,8 +207,6 @@ internal sealed class WordPressImport(
 }
 
 /// <summary>A post or page with its text as it will be here.</summary>
-/// <param name="Item">The item.</param>
-/// <param name="Title">Its title.</param>
 /// <param name="Language">The language of title and text.</param>
 /// <param name="Text">The text as visitors saw it.</param>
 /// <param name="Clean">The text as it is stored here.</param>

@@ -23,14 +23,11 @@ internal sealed class WordPressPictures(IGrainFactory grains, PictureEncoding en
     public int Added => _added;
 
     /// <summary>Takes the pictures of a post with their captions, and reports those that cannot be taken.</summary>
-    /// <param name="post">The post.</param>
     /// <param name="owner">Its centre.</param>
-    /// <param name="site">The site.</param>
     /// <param name="uploads">Its files.</param>
     /// <param name="left">What stays behind.</param>
     /// <param name="mayStore">False to find only what an earlier import has stored.</param>
     /// <param name="takesLead">False if a mirror decides on the lead picture.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     /// <returns>The pictures, and the places in the text whose captions they have taken along.</returns>
     public async Task<(List<UpdatePicture> Pictures, List<HtmlFigure> Figures)> Take(
         ImportedText post,

@@ -5,7 +5,6 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>A stored text as the HTML that visitors saw.</summary>
-/// <param name="Html">The HTML.</param>
 /// <param name="Pictures">The ids of pictures that are shown without an HTML element, in order.</param>
 /// <param name="ShowsAllPictures">True if a gallery shows all pictures that were uploaded for the text.</param>
 /// <param name="Missing">The names of shortcodes and blocks whose content is not in the text, such as forms and maps.</param>

@@ -16,8 +16,6 @@ internal sealed class WrittenHere(IReadModel readModel, IEnumerable<IConcept> co
     public const string Prefix = PostHistory.ExportCommands;
 
     /// <param name="concept">The grain type.</param>
-    /// <param name="id">The id.</param>
-    /// <param name="cancellation">Cancels the query.</param>
     public async Task<bool> IsAsImported(string concept, string id, CancellationToken cancellation)
     {
         var written = concepts.Single(it => it.Name == concept);
@@ -40,7 +38,6 @@ internal sealed class WrittenHere(IReadModel readModel, IEnumerable<IConcept> co
     /// <summary>The ids in WordPress that earlier imports of a site have redirected, each with the path here.</summary>
     /// <param name="host">The host of the site.</param>
     /// <param name="folder">Its path, if it shares its host with others.</param>
-    /// <param name="cancellation">Cancels the query.</param>
     public async Task<ImmutableArray<(long Id, string There)>> Redirected(
         string host,
         string folder,

@@ -54,7 +54,6 @@ internal sealed class Costing(
     }
 
     /// <param name="method">The HTTP method.</param>
-    /// <param name="path">The path.</param>
     /// <param name="by">The organisation whose key is used; null for an anonymous request.</param>
     /// <param name="tag">The ETag for <c>If-Match</c>; * to create a resource.</param>
     /// <param name="content">The body.</param>

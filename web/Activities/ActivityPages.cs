@@ -37,7 +37,6 @@ public sealed record ShownActivities(
 /// <param name="Next">Its next day, or its last one.</param>
 /// <param name="Days">All its days.</param>
 /// <param name="Doors">The doors of its organisers.</param>
-/// <param name="Picture">Its picture.</param>
 /// <param name="Offering">The offering of which it is one date.</param>
 public sealed record ShownActivity(
     Occurrence Next,

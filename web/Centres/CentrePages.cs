@@ -14,11 +14,9 @@ using NetworkBackend.Web.OpenDoors;
 namespace NetworkBackend.Web.Centres;
 
 /// <summary>The model of a centre's page.</summary>
-/// <param name="Centre">The centre.</param>
 /// <param name="Doors">What it says about visits.</param>
 /// <param name="News">The newest updates that it publishes or co-publishes.</param>
 /// <param name="Soon">What is on there this week, its next activities, and what it offers without dates.</param>
-/// <param name="Picture">Its picture.</param>
 /// <param name="Pages">Its own pages.</param>
 public sealed record ShownCentre(
     CentreView Centre,
@@ -30,7 +28,6 @@ public sealed record ShownCentre(
 );
 
 /// <summary>The model of a closed centre's page.</summary>
-/// <param name="Centre">The centre.</param>
 /// <param name="Open">A centre that is open now and has a telephone.</param>
 /// <param name="News">The newest updates that it published.</param>
 public sealed record ClosedCentre(CentreView Centre, OtherTelephone? Open, ImmutableArray<FeedEntry> News);

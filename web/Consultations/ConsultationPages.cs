@@ -10,7 +10,6 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Consultations;
 
 /// <summary>A consultation in a list.</summary>
-/// <param name="Consultation">The consultation.</param>
 /// <param name="Submission">The submitted response, if there is one.</param>
 public sealed record SignedConsultation(ConsultationView Consultation, SubmissionView? Submission);
 
@@ -21,7 +20,6 @@ public sealed record SignedConsultation(ConsultationView Consultation, Submissio
 public sealed record ShownResponses(ImmutableArray<SignedConsultation> Consultations, string? More, bool IsLater);
 
 /// <summary>The model of a consultation's page.</summary>
-/// <param name="Consultation">The consultation.</param>
 /// <param name="Submission">The submitted response, if there is one.</param>
 /// <param name="Text">The text of the submitted response, as sanitised HTML without its title.</param>
 /// <param name="Language">The language of the text.</param>

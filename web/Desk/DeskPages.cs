@@ -36,9 +36,7 @@ internal sealed class DeskPages(
     /// <param name="page">The requested page or form.</param>
     /// <param name="language">What the request says about the language of the interface.</param>
     /// <param name="host">The public scheme and host.</param>
-    /// <param name="now">The current time.</param>
     /// <param name="request">Creates the request from the site's context and the desk's texts.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     public async Task<DeskResponse> Answer(
         DeskPage page,
         DeskLanguage language,

@@ -7,7 +7,6 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Front;
 
 /// <summary>A regional centre on the front page.</summary>
-/// <param name="Centre">The centre.</param>
 /// <param name="Newest">Its newest item that the page does not show above; null if it has none.</param>
 public sealed record RegionalNews(CentreView Centre, FeedEntry? Newest);
 

@@ -5,7 +5,6 @@ using NetworkBackend.OpenDoors;
 namespace NetworkBackend.Web.Front;
 
 /// <summary>A town on the map of the front page. Towns that the map does not know are left out.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="X">Where it is on the drawing <c>norway.svg</c>, from the left.</param>
 /// <param name="Y">The same from the top.</param>
 /// <param name="IsOpen">True if people can walk into a centre there now.</param>

@@ -4,7 +4,6 @@ using NetworkBackend.Members;
 namespace NetworkBackend.Web.Layout;
 
 /// <summary>An event for search engines, as schema.org describes it.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="Starts">When it starts.</param>
 /// <param name="Ends">When it ends.</param>
 /// <param name="Url">The URL of its page.</param>

@@ -13,7 +13,6 @@ internal interface ISiteSection : ISingleton
     /// <param name="path">The parts of the path, without the language.</param>
     /// <param name="at">The context.</param>
     /// <param name="query">The parsed query string.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     Task<Outcome<SitePage>>? Page(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation);
 
     /// <summary>True if the page at a path can have many megabytes. Few of those are rendered at a time.</summary>

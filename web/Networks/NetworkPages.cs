@@ -11,7 +11,6 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Networks;
 
 /// <summary>The model of a network's page.</summary>
-/// <param name="Network">The network.</param>
 /// <param name="Members">Its members, coordinators first. After its last day, all that ever took part.</param>
 /// <param name="Items">Its newest items.</param>
 /// <param name="Responses">Its joint responses, newest first.</param>

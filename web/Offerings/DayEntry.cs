@@ -8,7 +8,6 @@ namespace NetworkBackend.Web.Offerings;
 
 /// <summary>An occurrence in words, for a list by day.</summary>
 /// <param name="Address">The path of its page.</param>
-/// <param name="Title">Its title.</param>
 /// <param name="Language">The language of the title.</param>
 public sealed record DayEntry(string Address, string Title, string Language)
 {
@@ -24,7 +23,6 @@ public sealed record DayEntry(string Address, string Title, string Language)
     /// <summary>How to take part, e.g. "Bare kom".</summary>
     public string? Say { get; init; }
 
-    /// <param name="occurrence">The occurrence.</param>
     /// <param name="at">The context.</param>
     /// <param name="here">The centre that the page is about; null for other pages.</param>
     public static DayEntry Of(Occurrence occurrence, SiteContext at, OrganisationId? here = null)

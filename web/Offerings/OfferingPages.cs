@@ -30,7 +30,6 @@ public sealed record ShownWeek(
 }
 
 /// <summary>The model of an offering's page.</summary>
-/// <param name="Offering">The offering.</param>
 /// <param name="Language">The language that somebody chose; null for that of the page.</param>
 /// <param name="Dates">Its next dates, also those that were cancelled.</param>
 /// <param name="WithSeats">Its dates for which people sign up.</param>

@@ -26,11 +26,9 @@ internal static class DoorsOnPages
     /// <summary>
     /// The search page, for somebody who writes "krise" where a place is asked for: they need help, not the nearest name. Null for everybody else.
     /// </summary>
-    /// <param name="grains">The grains.</param>
     /// <param name="at">The context.</param>
     /// <param name="typed">What was written; null for nothing.</param>
     /// <param name="near">The place that it seems to name; null for none.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     public static async Task<SitePage?> HelpInstead(
         this IGrainFactory grains,
         SiteContext at,

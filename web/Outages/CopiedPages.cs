@@ -36,7 +36,6 @@ internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
     /// <param name="path">The path, with the language prefix.</param>
     /// <param name="query">The parsed query string.</param>
     /// <param name="host">The public scheme and host.</param>
-    /// <param name="now">The current time.</param>
     public Task<SitePage> Render(DoorCopy copy, string path, PageQuery query, string host, DateTimeOffset now)
     {
         var (words, here) = Site.Split(path);

@@ -13,7 +13,6 @@ using NetworkBackend.Web.Words;
 namespace NetworkBackend.Web.Pages;
 
 /// <summary>The model of a static page.</summary>
-/// <param name="Title">Its title.</param>
 /// <param name="Language">The language of title and body.</param>
 /// <param name="Body">The text, as sanitised HTML.</param>
 /// <param name="Centres">The centres to list on the contact page.</param>

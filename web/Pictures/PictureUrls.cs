@@ -18,7 +18,6 @@ public static class PictureUrls
     public static string Of(PictureId picture) => $"{Public}/{picture}-{Usual}.jpg";
 
     /// <summary>Returns the path of the smallest size that is at least <paramref name="width"/> pixels wide, else of the largest.</summary>
-    /// <param name="picture">The picture.</param>
     /// <param name="width">The width in pixels.</param>
     /// <param name="desk">The start page of an organisation's desk, for a URL below it; null for the public one.</param>
     public static string Of(ShownPicture picture, int width = Usual, string? desk = null) =>

@@ -8,7 +8,6 @@ using NetworkBackend.Web.Offerings;
 namespace NetworkBackend.Web.Selections;
 
 /// <summary>A page of what is on next, for feeds and their preview: the dates, and then the offerings without times.</summary>
-/// <param name="Items">The items.</param>
 /// <param name="Next">The cursor of the next page; null on the last.</param>
 internal sealed record ListedAgenda(ImmutableArray<ListedItem> Items, AgendaCursor? Next)
 {

@@ -12,7 +12,6 @@ using NetworkBackend.Web.Words;
 namespace NetworkBackend.Web.Selections;
 
 /// <summary>What a webmaster has chosen, and the addresses for it.</summary>
-/// <param name="List">The list.</param>
 /// <param name="Reader">The selection.</param>
 public sealed record ShareChoice(PublicList List, SelectionReader Reader)
 {

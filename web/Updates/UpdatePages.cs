@@ -20,7 +20,6 @@ namespace NetworkBackend.Web.Updates;
 /// <summary>The model of a list of updates.</summary>
 /// <param name="Feed">The path of its RSS feed.</param>
 /// <param name="Share">The same list for other sites.</param>
-/// <param name="Title">The title.</param>
 /// <param name="Lead">A description, in one sentence.</param>
 /// <param name="Choices">Links to other lists.</param>
 /// <param name="Entries">The updates, newest first.</param>

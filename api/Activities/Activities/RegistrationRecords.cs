@@ -293,7 +293,6 @@ internal sealed record RegistrationResponse(
     public static int StatusOf(RegistrationView registration) =>
         registration.WasThere ? StatusCodes.Status200OK : StatusCodes.Status201Created;
 
-    /// <param name="registration">The registration.</param>
     /// <param name="activity">The activity, in responses that can have a new private link.</param>
     public static RegistrationResponse From(RegistrationView registration, ActivityId? activity) =>
         new(

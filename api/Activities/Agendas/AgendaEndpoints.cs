@@ -14,7 +14,6 @@ namespace NetworkBackend.Api.Agendas;
 
 /// <summary>The selection and page of the agenda.</summary>
 /// <param name="Selection">What is asked for; null if the request has a problem.</param>
-/// <param name="Page">The page.</param>
 internal sealed record AgendaFilter(AgendaSelection? Selection, Page Page) : IBound, IEndpointParameterMetadataProvider
 {
     private const int MostDays = 366;

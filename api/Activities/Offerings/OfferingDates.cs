@@ -15,7 +15,6 @@ namespace NetworkBackend.Api.Offerings;
 
 /// <summary>The days and the place of a list of dates.</summary>
 /// <param name="Selection">What is asked for; null if the request has a problem.</param>
-/// <param name="Page">The page.</param>
 internal sealed record OfferingDatesFilter(AgendaSelection? Selection, Page Page)
     : IBound,
         IEndpointParameterMetadataProvider

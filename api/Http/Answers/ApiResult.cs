@@ -120,7 +120,6 @@ internal sealed record ApiResult<T> : IResult, IPreparable, IEndpointMetadataPro
 internal static class ApiResults
 {
     /// <summary>Converts the outcome of a grain call to a response.</summary>
-    /// <param name="outcome">The outcome.</param>
     /// <param name="view">Converts the grain's view to the response record.</param>
     /// <param name="variant">The variant of the representation that the caller may see, for the <c>ETag</c> of a 412.</param>
     public static ApiResult<TResponse> ToResult<TView, TResponse>(

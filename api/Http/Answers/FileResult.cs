@@ -8,7 +8,6 @@ namespace NetworkBackend.Api.Http.Answers;
 
 /// <summary>A file or a problem, for reads.</summary>
 /// <param name="Content">The bytes.</param>
-/// <param name="MediaType">Their media type.</param>
 /// <param name="Name">The suggested file name.</param>
 /// <param name="Tag">The <c>ETag</c> of the bytes.</param>
 /// <param name="Problem">The problem, if there is no file.</param>

@@ -23,7 +23,6 @@ internal static class StreamReconnects
         && request.Headers.Accept is [MediaTypeNames.Text.EventStream];
 
     /// <summary>Sends an empty stream with a reconnection delay.</summary>
-    /// <param name="http">The request.</param>
     /// <param name="afterSeconds">The minimum delay.</param>
     public static Task Ask(HttpContext http, int afterSeconds)
     {

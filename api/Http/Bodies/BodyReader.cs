@@ -30,7 +30,6 @@ internal static class BodyReader
     }
 
     /// <summary>Reads a body of another media type within the same limits. Empty without a body.</summary>
-    /// <param name="request">The request.</param>
     /// <param name="isRight">True for the expected media type.</param>
     /// <param name="wrong">The problem for another media type.</param>
     /// <param name="largest">The maximum size in bytes.</param>

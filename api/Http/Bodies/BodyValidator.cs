@@ -25,7 +25,6 @@ internal sealed class BodyValidator
     private bool nullInPatch;
 
     /// <summary>Returns the problem with a body, or null. A null in a merge patch has its own error code.</summary>
-    /// <param name="body">The body.</param>
     /// <param name="type">The request record.</param>
     /// <param name="stored">The resource as it is now, if known. Its texts pass every limit and pattern.</param>
     public static Problem? Of(JsonElement body, Type type, JsonElement stored = default)

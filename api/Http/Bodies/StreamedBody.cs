@@ -20,7 +20,6 @@ internal sealed class StreamedBody : Stream
     private readonly long began;
     private long received;
 
-    /// <param name="http">The request.</param>
     /// <param name="largest">The maximum size of the body in bytes.</param>
     public StreamedBody(HttpContext http, long largest)
     {

@@ -61,7 +61,6 @@ internal static class SecurityHeaders
     public static void WriteForSite(HttpContext http) => http.Response.Headers.ContentSecurityPolicy = Site;
 
     /// <summary>Headers for a page of the desk: never cached or framed, not readable by other sites, and its forms send their origin.</summary>
-    /// <param name="http">The request.</param>
     /// <param name="isPrivateLink">True if the path has a secret code, which not even this site's next page receives.</param>
     public static void WriteForDesk(HttpContext http, bool isPrivateLink)
     {

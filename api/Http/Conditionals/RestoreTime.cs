@@ -2,7 +2,6 @@ namespace NetworkBackend.Api.Http.Conditionals;
 
 /// <summary>When the database was last restored. Versions repeat after that, so whatever clients compare has to include it.</summary>
 /// <param name="grains">Asks a silo.</param>
-/// <param name="clock">The clock.</param>
 /// <param name="ownSilo">The silo of this process, which no restore leaves running; null in a gateway without one.</param>
 internal sealed class RestoreTime(IGrainFactory grains, TimeProvider clock, ILocalSiloDetails? ownSilo = null)
     : ISingleton

@@ -3,7 +3,6 @@ using NetworkBackend.Api.Http.Paging;
 namespace NetworkBackend.Api.Http.Documents;
 
 /// <summary>Documents a query parameter. Other parameters are refused. The handler reads the value itself.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="Description">Its effect.</param>
 /// <param name="Type">The type of its value.</param>
 /// <param name="Words">The allowed values, if it is an enumeration.</param>
@@ -23,7 +22,6 @@ internal sealed record QueryParameter(
 );
 
 /// <summary>Documents a request header that only some operations read.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="Description">Its effect.</param>
 internal sealed record FieldParameter(string Name, string Description);
 

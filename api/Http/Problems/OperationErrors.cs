@@ -34,7 +34,6 @@ internal static class OperationErrors
     ];
 
     /// <summary>All error codes of an operation, its own first.</summary>
-    /// <param name="operation">The operation.</param>
     /// <param name="method">Its HTTP method.</param>
     /// <param name="hasIds">True if its path has ids.</param>
     public static IEnumerable<string> Of(Operation operation, string method, bool hasIds) =>

@@ -6,7 +6,6 @@ using NetworkBackend.Api.Http.Conditionals;
 namespace NetworkBackend.Api.Http.Writes;
 
 /// <summary>The <c>GET</c> at the path of a write.</summary>
-/// <param name="Endpoint">Its endpoint.</param>
 /// <param name="Response">Its response record.</param>
 internal sealed record ReadEndpoint(RouteEndpoint Endpoint, Type Response)
 {

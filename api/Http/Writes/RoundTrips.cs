@@ -19,7 +19,6 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
             : default;
 
     /// <summary>A body without what only a response has. The result still has to be validated.</summary>
-    /// <param name="http">The request.</param>
     /// <param name="body">Its body, which does not match the request record as it is.</param>
     /// <param name="request">The request record.</param>
     /// <param name="expected">The version in <c>If-Match</c>.</param>

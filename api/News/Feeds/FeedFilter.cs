@@ -13,7 +13,6 @@ namespace NetworkBackend.Api.Feeds;
 
 /// <summary>The entries, page and language requested from a feed of news, in any format.</summary>
 /// <param name="Selection">The selected entries.</param>
-/// <param name="Page">The page.</param>
 internal sealed record FeedFilter(Selection Selection, Page Page) : IBound, IEndpointParameterMetadataProvider
 {
     public Problem? Problem =>

@@ -31,7 +31,6 @@ internal sealed class ResponseCache(CacheLease lease, RenderLimiter limiter, Rat
     }
 
     /// <summary>Finds a response, or renders and keeps it. Concurrent requests for an address render it once.</summary>
-    /// <param name="request">The request.</param>
     /// <param name="render">Reads the data, and writes the response. Problems and redirects are not kept.</param>
     /// <param name="waiting">Stops waiting for others.</param>
     public async Task<IResult> Get(CacheRequest request, Func<Task<IResult>> render, CancellationToken waiting)

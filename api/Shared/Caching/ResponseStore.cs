@@ -48,7 +48,6 @@ internal sealed class ResponseStore(GatewayOptions options)
     }
 
     /// <param name="key">The address.</param>
-    /// <param name="response">The response.</param>
     /// <param name="made">When its rendering began.</param>
     public void Add(CacheKey key, PreparedResponse response, DateTimeOffset made)
     {

@@ -28,7 +28,6 @@ internal sealed partial record ExportedKind(
     /// <summary>The paths that belong to a resource and are in no part, in the same form.</summary>
     public ImmutableArray<string> Related => [.. RelatedUrls.Templates(Type).Except(All.Select(it => it.Url))];
 
-    /// <param name="place">Its place.</param>
     /// <param name="thing">The type of resource.</param>
     /// <param name="response">What the resource's own endpoint returns.</param>
     public static ExportedKind Of<TView>(int place, ChangedThing thing, Func<TView, object> response) =>

@@ -37,7 +37,6 @@ internal sealed class SelectionContexts(SiteDirectory directory, TimeProvider cl
             ? GatewayProblems.Query.With([new("to", ["must be the day of `from`, or later than `from`"])])
             : Unknown(selection, at, name => name is "region" or "county" ? null : FeedEndpoints.NotFound);
 
-    /// <param name="selection">The selection.</param>
     /// <param name="at">The names of what exists.</param>
     /// <param name="problemOf">The list's own problem for a parameter; null for that of an invalid query.</param>
     public static Problem? Unknown(Selection selection, SiteContext at, Func<string, Problem?> problemOf)

@@ -38,7 +38,6 @@ internal sealed partial class OutagePages(
             : null;
 
     /// <summary>The real answer to a request; null if the copy should answer instead.</summary>
-    /// <param name="http">The request.</param>
     /// <param name="copy">The result of <see cref="CopyFor"/>.</param>
     /// <param name="find">Finds the real answer. Its token is cancelled when nobody waits for it any more.</param>
     public async Task<IResult?> Await(HttpContext http, DoorCopy copy, Func<CancellationToken, Task<IResult>> find)

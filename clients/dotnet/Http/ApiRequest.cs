@@ -1,7 +1,6 @@
 namespace NetworkBackend.ApiClient;
 
 /// <summary>A request for any operation.</summary>
-/// <param name="Method">The method.</param>
 /// <param name="Path">The path with its query, such as <c>/v1/centres?region=Innlandet</c>.</param>
 /// <param name="Body">An <see cref="HttpContent"/> is sent as it is, with its type; everything else as JSON.</param>
 /// <param name="IdempotencyKey">

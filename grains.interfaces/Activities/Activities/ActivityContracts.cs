@@ -145,8 +145,6 @@ public sealed partial record ProgrammeSpeaker(
 /// <param name="Ends">End time; not before the start.</param>
 /// <param name="Title">1 to 300 characters in one line.</param>
 /// <param name="Track">The parallel track that it belongs to.</param>
-/// <param name="Room">The room.</param>
-/// <param name="Speakers">Its speakers.</param>
 [GenerateSerializer, Immutable, Alias("programme-session")]
 public sealed partial record ProgrammeSession(
     Moment Starts,

@@ -9,7 +9,6 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Activities;
 
 /// <summary>An activity as returned to a caller.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Revision">Increases when the activity changes, but not with registrations. Edits are based on it.</param>
 /// <param name="State">Its lifecycle state.</param>
 /// <param name="Owner">The centre that proposed it.</param>
@@ -187,8 +186,6 @@ public sealed partial record DateOption(
 /// <param name="Ends">End time.</param>
 /// <param name="Title">Its title.</param>
 /// <param name="Track">The parallel track that it belongs to.</param>
-/// <param name="Room">The room.</param>
-/// <param name="Speakers">Its speakers.</param>
 [GenerateSerializer, Immutable, Alias("shown-session")]
 public sealed partial record ShownSession(
     DateTimeOffset Starts,

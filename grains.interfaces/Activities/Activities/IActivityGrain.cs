@@ -98,9 +98,7 @@ public interface IActivityGrain : ITells, IActsWhenDue
     Task<AffectedActivity> PreviewFollow(Caller by, WatchedChange change, CancellationToken cancellation);
 
     /// <summary>Returns the participants whom the caller should contact. Empty for callers who may not see them.</summary>
-    /// <param name="by">The caller.</param>
     /// <param name="hasMail">False if the installation sends no e-mail.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("follow-ups")]
     Task<ImmutableArray<ParticipantFollowUp>> FollowUps(Caller by, bool hasMail, CancellationToken cancellation);
 

@@ -105,7 +105,6 @@ public sealed partial record NewRegistration(
 }
 
 /// <summary>A registration, as returned to the participant and to organisers.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Version">Increases with every change to the activity; the source of the <c>ETag</c>.</param>
 /// <param name="State">Its state.</param>
 /// <param name="Mode">The attendance mode.</param>
@@ -239,7 +238,6 @@ public sealed partial record RepeatedSignUp(int Party, string? Note, bool IsCanc
 /// <param name="State">Its new state.</param>
 /// <param name="Mode">The attendance mode.</param>
 /// <param name="Party">The number of people.</param>
-/// <param name="Cause">The cause.</param>
 [GenerateSerializer, Immutable, Alias("seat-entry")]
 public sealed partial record SeatEntry(
     long Version,

@@ -147,7 +147,6 @@ public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
 
 /// <summary>A position in the agenda, which is ordered by start and id.</summary>
 /// <param name="Starts">The start of an occurrence.</param>
-/// <param name="Id">Its id.</param>
 [GenerateSerializer, Immutable, Alias("agenda-cursor")]
 public sealed partial record AgendaCursor(DateTimeOffset Starts, string Id)
 {

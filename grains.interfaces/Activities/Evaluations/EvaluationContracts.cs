@@ -74,7 +74,6 @@ public sealed partial record EvaluationPlan(ImmutableArray<PlannedQuestion> Ques
 /// <summary>The evaluation of an activity.</summary>
 /// <param name="Activity">The activity.</param>
 /// <param name="Version">Increases when the questions change, not with answers.</param>
-/// <param name="Questions">Its questions.</param>
 /// <param name="Until">The deadline for answers.</param>
 /// <param name="HiddenBelow">The anonymity threshold k.</param>
 /// <param name="IsOpen">True while answers are accepted.</param>
@@ -153,8 +152,6 @@ public sealed partial record EvaluationResults(
 /// <param name="Title">Its title.</param>
 /// <param name="Kind">Its type.</param>
 /// <param name="Series">The series that it belongs to.</param>
-/// <param name="Network">Its network.</param>
-/// <param name="Organisers">Its organisers.</param>
 /// <param name="Dated">Its start time.</param>
 /// <param name="Answered">The number of answers.</param>
 /// <param name="Counts">The number of answers for each value, from 1.</param>

@@ -33,9 +33,7 @@ public interface IEvaluationGrain : IActsWhenDue
     /// <summary>
     /// Creates one-time codes to hand out; each allows one answer without an API key. For organisers. Repeating the command returns the same codes.
     /// </summary>
-    /// <param name="command">The command.</param>
     /// <param name="count">The number of codes, 1 to 1,000.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("make-codes")]
     Task<Outcome<ImmutableArray<string>>> MakeCodes(Command command, int count, CancellationToken cancellation);
 
@@ -46,7 +44,6 @@ public interface IEvaluationGrain : IActsWhenDue
     /// <param name="command">The command. Without a code, its caller identifies the seat; the identity is not stored.</param>
     /// <param name="code">The one-time code as typed; null to use the caller's own seat.</param>
     /// <param name="answers">Answers to some or all questions, at most one for each.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("answer")]
     Task<Outcome<EvaluationView>> Answer(
         Command command,
@@ -78,10 +75,8 @@ public interface IEvaluationGrain : IActsWhenDue
     Task AskParticipants(OrganisationId owner, CancellationToken cancellation);
 
     /// <summary>Erases free-text answers of a closed evaluation. The counts stay. For organisers. Idempotent.</summary>
-    /// <param name="command">The command.</param>
     /// <param name="text">The answer as the results have it; null for all, also those that too few gave to be shown.</param>
     /// <param name="reason">Why, for the audit log.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("redact")]
     Task<Outcome<EvaluationResults>> Redact(
         Command command,

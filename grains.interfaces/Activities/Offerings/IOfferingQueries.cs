@@ -10,11 +10,9 @@ namespace NetworkBackend.Offerings;
 public interface IOfferingQueries : IGrainWithStringKey
 {
     /// <summary>Returns offerings by id, after a cursor: published and paused ones, and all of the caller's own centre.</summary>
-    /// <param name="by">The caller.</param>
     /// <param name="centre">Only those of this centre.</param>
     /// <param name="after">The cursor; null for the first page.</param>
     /// <param name="limit">The maximum number.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("list")]
     Task<ImmutableArray<OfferingView>> List(
         Caller by,
@@ -35,12 +33,9 @@ public interface IOfferingQueries : IGrainWithStringKey
     );
 
     /// <summary>Returns the offerings of a centre that the caller may see, with their dates.</summary>
-    /// <param name="by">The caller.</param>
-    /// <param name="centre">The centre.</param>
     /// <param name="from">Dates that end after this time.</param>
     /// <param name="days">The number of days from then on.</param>
     /// <param name="limit">The maximum number of dates of each offering. Cancelled ones count.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("days-of")]
     Task<OfferingDays> DaysOf(
         Caller by,

@@ -150,7 +150,6 @@ public sealed partial record OfferingCount(DateOnly Day, int People);
 public sealed partial record OfferingYear(int Year, int People, int Days);
 
 /// <summary>An offering, as returned to callers.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Version">Increases with every change.</param>
 /// <param name="Owner">The centre that it belongs to.</param>
 /// <param name="State">Its state.</param>

@@ -52,9 +52,7 @@ public interface IProceedingsGrain : IGrainWithStringKey
     Task<Outcome<MinutesView>> Minutes(Caller by, CancellationToken cancellation);
 
     /// <summary>Approves the minutes in the version that was read. For participants with a seat, after the activity was held. Idempotent.</summary>
-    /// <param name="command">The command.</param>
     /// <param name="hash">The hash of the version that was read.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("agree")]
     Task<Outcome<MinutesView>> Agree(Command command, string hash, CancellationToken cancellation);
 

@@ -22,7 +22,6 @@ public sealed partial record PartText(
 }
 
 /// <summary>A text without its body.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Title">Its title.</param>
 /// <param name="Version">Starts at 1 and increases by 1 with every change.</param>
 /// <param name="Hash">The lower-case hexadecimal SHA-256 of the title, an empty line and the text, in UTF-8, as for sections of a response.</param>
@@ -59,7 +58,6 @@ public sealed partial record QuotedPart(Provenance Source, string Title, string 
 
 /// <summary>A version in the history of a text.</summary>
 /// <param name="Number">The version number.</param>
-/// <param name="Hash">Its hash.</param>
 /// <param name="At">When it was written.</param>
 /// <param name="Person">The author; null for a machine client.</param>
 /// <param name="Organisation">The author's organisation.</param>

@@ -5,7 +5,6 @@ namespace NetworkBackend.PersonalData;
 
 /// <summary>Texts that somebody is about to publish.</summary>
 /// <param name="Publisher">The organisation that publishes them.</param>
-/// <param name="Texts">The texts.</param>
 /// <param name="Public">What is public in their place now. Its passages were published before, so nobody is asked about them again.</param>
 /// <param name="Confirmed">The ids of findings that a person has reviewed.</param>
 [GenerateSerializer, Immutable, Alias("publication-texts")]

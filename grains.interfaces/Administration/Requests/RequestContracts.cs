@@ -15,7 +15,6 @@ public sealed partial record RegistrationPlace(ActivityId Activity, Registration
 
 /// <summary>The ids under which data about one human being is stored. Each registration of a participant without an account has an id of its own.</summary>
 /// <param name="Person">The person, if they have or had a role.</param>
-/// <param name="Registrations">The registrations.</param>
 [GenerateSerializer, Immutable, Alias("data-subject")]
 public sealed partial record DataSubject(PersonId? Person, ImmutableArray<RegistrationPlace> Registrations);
 
@@ -39,7 +38,6 @@ public sealed partial record StoredRegistration(ActivityView Activity, Registrat
 
 /// <summary>An e-mail address for notifications.</summary>
 /// <param name="Organisation">Whose tasks the notifications are about.</param>
-/// <param name="Address">The address.</param>
 [GenerateSerializer, Immutable, Alias("notification-address")]
 public sealed partial record NotificationAddress(OrganisationId Organisation, string Address)
 {
@@ -50,7 +48,6 @@ public sealed partial record NotificationAddress(OrganisationId Organisation, st
 
 /// <summary>Everything that is stored about somebody and that the caller may see.</summary>
 /// <param name="Person">Name, e-mail address and roles; null for somebody without an account.</param>
-/// <param name="Registrations">Their registrations.</param>
 /// <param name="Keys">Their keys, sign-in links, sessions and passkeys, also the expired ones.</param>
 /// <param name="Addresses">Their addresses for notifications.</param>
 [GenerateSerializer, Immutable, Alias("stored-data")]

@@ -25,10 +25,7 @@ public interface IVersionQueries : IGrainWithStringKey
     Task<ImmutableArray<DifferenceRun>> Compare(string before, string after, CancellationToken cancellation);
 
     /// <summary>Returns who last wrote something. Null if nobody did, and for callers who edit for no organisation.</summary>
-    /// <param name="by">The caller.</param>
     /// <param name="concept">Its grain type, e.g. <c>page</c>.</param>
-    /// <param name="id">Its id.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("last-author")]
     Task<Authorship?> LastAuthor(Caller by, string concept, string id, CancellationToken cancellation);
 

@@ -180,7 +180,6 @@ public sealed partial record ConsultationChange(
 }
 
 /// <summary>A consultation, as returned to callers.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Revision">Increases when the consultation itself changes; the source of its <c>ETag</c>.</param>
 /// <param name="Version">Increases with every change to it or its response; 0 for callers who do not participate.</param>
 /// <param name="State">Its lifecycle state.</param>

@@ -12,12 +12,10 @@ namespace NetworkBackend.Consultations;
 public interface IConsultationQueries : IGrainWithStringKey
 {
     /// <summary>Returns consultations by deadline, latest first, after a cursor, at most <paramref name="limit"/>; without forecasts.</summary>
-    /// <param name="by">The caller.</param>
     /// <param name="state">Only in this state; null for any.</param>
     /// <param name="centre">Only those that this centre added; its own staff also see those that it responds to. Null for any.</param>
     /// <param name="before">The cursor: the last consultation of the previous page.</param>
     /// <param name="limit">The maximum number of consultations.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("list")]
     Task<ImmutableArray<ConsultationView>> List(
         Caller by,
@@ -108,7 +106,6 @@ public sealed partial record SubmittedResponse(
 }
 
 /// <summary>A consultation that is not closed, for feeds and calendars.</summary>
-/// <param name="Consultation">The consultation.</param>
 /// <param name="Registered">When it was registered.</param>
 /// <param name="Changed">When it last changed in public.</param>
 [GenerateSerializer, Immutable, Alias("current-consultation")]

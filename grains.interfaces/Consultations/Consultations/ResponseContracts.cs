@@ -156,7 +156,6 @@ public sealed partial record SectionSummary(
 );
 
 /// <summary>A section with its text.</summary>
-/// <param name="Section">The section.</param>
 /// <param name="Text">Markdown.</param>
 [GenerateSerializer, Immutable, Alias("section-view")]
 public sealed partial record SectionView(SectionSummary Section, string Text)
@@ -184,7 +183,6 @@ public sealed partial record SectionVersion(
 );
 
 /// <summary>The request to give a verdict.</summary>
-/// <param name="Verdict">The verdict.</param>
 /// <param name="Except">The sections that a <see cref="Verdict.SignExcept"/> excludes.</param>
 /// <param name="Text">The statement of a dissent, or the reason for exceptions; Markdown.</param>
 /// <param name="Hashes">The hash of each section that was read.</param>

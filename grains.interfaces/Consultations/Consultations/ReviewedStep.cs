@@ -10,7 +10,6 @@ public enum LockingStep
 }
 
 /// <summary>A step that waits until a person has confirmed all possible personal data in the sections.</summary>
-/// <param name="Step">The step.</param>
 /// <param name="Confirmed">The findings that the caller confirms now. Those that no longer exist are ignored.</param>
 [GenerateSerializer, Immutable, Alias("reviewed-step")]
 public sealed partial record ReviewedStep(LockingStep Step, ImmutableArray<FindingId> Confirmed);

@@ -160,7 +160,6 @@ public enum OutcomeOfPoint
 
 /// <summary>A proposal in a response, and its outcome.</summary>
 /// <param name="Asked">The proposal.</param>
-/// <param name="Outcome">Its outcome.</param>
 /// <param name="Note">A source or an explanation, if there is one.</param>
 [GenerateSerializer, Immutable, Alias("outcome-point")]
 public sealed partial record OutcomePoint(
@@ -172,7 +171,6 @@ public sealed partial record OutcomePoint(
 /// <summary>A centre's verdict on a submitted response.</summary>
 /// <param name="Centre">The centre.</param>
 /// <param name="Name">Its name at that time.</param>
-/// <param name="Verdict">The verdict.</param>
 /// <param name="At">When it was given.</param>
 /// <param name="Except">The sections that it excludes.</param>
 [GenerateSerializer, Immutable, Alias("signatory")]

@@ -49,7 +49,6 @@ public sealed partial record MailChoice(
 }
 
 /// <summary>A participant who may not have an e-mail.</summary>
-/// <param name="Registration">Their registration.</param>
 /// <param name="Trouble">Why.</param>
 [GenerateSerializer, Immutable, Alias("undelivered-mail")]
 public sealed partial record UndeliveredMail(RegistrationId Registration, MailTrouble Trouble);

@@ -14,7 +14,6 @@ public interface IAttention : IGrainWithStringKey
     /// <param name="by">The caller. Nothing is stored for a caller that is not a person.</param>
     /// <param name="organisation">The organisation that the tasks belong to.</param>
     /// <param name="things">All open tasks, by <see cref="Waiting.WaitingTask.Name"/>.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("see")]
     Task<ImmutableArray<string>> See(
         Caller by,

@@ -12,7 +12,6 @@ public interface IHubGrain : IGrainWithStringKey
 
     /// <summary>Returns the documents to render and distribute now. Only one gateway gets them, as long as it keeps calling; others get none.</summary>
     /// <param name="gateway">Any unique name of the calling gateway.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("due")]
     Task<ImmutableArray<DueTopic>> Due(string gateway, CancellationToken cancellation);
 }

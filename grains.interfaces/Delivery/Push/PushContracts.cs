@@ -37,7 +37,6 @@ public sealed partial record DueTopic(string Address, long Version, bool IsChang
 /// <summary>The content of a document to deliver.</summary>
 /// <param name="Version">The version of the feed that it shows.</param>
 /// <param name="Hub">The public URL of the hub.</param>
-/// <param name="MediaType">Its media type.</param>
 /// <param name="Bytes">The complete document.</param>
 [GenerateSerializer, Immutable, Alias("topic-content")]
 public sealed partial record TopicContent(long Version, string Hub, string MediaType, ImmutableArray<byte> Bytes);

@@ -15,10 +15,7 @@ namespace NetworkBackend.Waiting;
 /// <param name="Type">The type: one of <see cref="WaitingTypes"/>.</param>
 /// <param name="Title">The title of the update, consultation or activity, or the label of the source.</param>
 /// <param name="Deadline">The deadline, if there is one.</param>
-/// <param name="Consultation">The consultation.</param>
 /// <param name="Activity">The activity.</param>
-/// <param name="Source">The source.</param>
-/// <param name="Update">The update.</param>
 /// <param name="AskedBy">The organisation that requested it; null if none did.</param>
 /// <param name="Version">The version of the update to answer to; null for other tasks.</param>
 /// <param name="Section">The number of the section of the joint response, if the task is about one.</param>

@@ -21,9 +21,7 @@ public interface IWebhookGrain : IGrainWithStringKey
     Task<Outcome<WebhookView>> Change(Command command, WebhookChange change, CancellationToken cancellation);
 
     /// <summary>Rotates the secret; deliveries are signed with both secrets during the overlap. For editors.</summary>
-    /// <param name="command">The command.</param>
     /// <param name="overlap">How long both secrets are used.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("rotate")]
     Task<Outcome<WebhookView>> Rotate(Command command, TimeSpan overlap, CancellationToken cancellation);
 

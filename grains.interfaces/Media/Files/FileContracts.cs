@@ -93,7 +93,6 @@ public sealed partial record FileParts(string Upload, string Secret)
 /// <param name="MediaType">One of <see cref="FileKind.All"/>.</param>
 /// <param name="Length">In bytes.</param>
 /// <param name="Hash">SHA-256 of the bytes, in lower-case hex.</param>
-/// <param name="Parts">Its parts.</param>
 /// <param name="Text">The text in it.</param>
 [GenerateSerializer, Immutable, Alias("file-draft")]
 public sealed partial record FileDraft(
@@ -110,7 +109,6 @@ public sealed partial record FileDraft(
 /// <summary>A version of a file, with its owner.</summary>
 /// <param name="Owner">The centre that owns it.</param>
 /// <param name="Version">The version of its record, for <c>ETag</c>.</param>
-/// <param name="File">The file.</param>
 /// <param name="Reading">How much of its text could be read.</param>
 [GenerateSerializer, Immutable, Alias("file-view")]
 public sealed partial record FileView(OrganisationId Owner, long Version, AttachedFile File, FileReading Reading)

@@ -48,7 +48,6 @@ public enum FileFault
 /// <param name="Kind">Its type.</param>
 /// <param name="Length">In bytes.</param>
 /// <param name="Hash">SHA-256 of the bytes, in lower-case hex.</param>
-/// <param name="Parts">Its parts.</param>
 /// <param name="Text">The text in it.</param>
 /// <param name="Fault">The fault; null if it was taken.</param>
 public sealed record ReceivedFile(

@@ -4,7 +4,6 @@ namespace NetworkBackend.Files;
 
 /// <summary>A type of file that centres can share.</summary>
 /// <param name="Ending">The ending of its name, with the dot.</param>
-/// <param name="MediaType">Its media type.</param>
 /// <param name="Name">What people call it.</param>
 /// <param name="Beginning">The bytes that every such file begins with.</param>
 public sealed record FileKind(string Ending, string MediaType, string Name, ImmutableArray<byte> Beginning)

@@ -20,10 +20,8 @@ public interface IFileQueries : IGrainWithStringKey
     /// <summary>
     /// Returns the file behind an address: the newest version that something shows, or a certain one. Only what the caller may see; null if there is nothing.
     /// </summary>
-    /// <param name="by">The caller.</param>
     /// <param name="address">The id of any version.</param>
     /// <param name="number">The number of the wanted version; null for the newest.</param>
-    /// <param name="cancellation">Cancels the query.</param>
     [Alias("serve")]
     Task<ServedFile?> Serve(Caller by, FileId address, int? number, CancellationToken cancellation);
 

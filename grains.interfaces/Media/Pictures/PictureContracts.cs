@@ -49,7 +49,6 @@ public sealed partial record AltText(PictureId Picture, string Text);
 public sealed partial record PictureFile(int Width, int Height, ImmutableArray<byte> Content);
 
 /// <summary>A picture for display on pages and in feeds.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Caption">Its alternative text and focal point.</param>
 /// <param name="Widths">The available widths in pixels, smallest first.</param>
 /// <param name="Height">The height of the largest size, in pixels.</param>
@@ -63,7 +62,6 @@ public sealed partial record ShownPicture(PictureId Id, PictureCaption Caption, 
 /// <summary>A picture with its owner.</summary>
 /// <param name="Owner">The centre that uploaded it.</param>
 /// <param name="Version">Increases with every change.</param>
-/// <param name="Picture">The picture.</param>
 [GenerateSerializer, Immutable, Alias("picture-view")]
 public sealed partial record PictureView(OrganisationId Owner, long Version, ShownPicture Picture)
 {

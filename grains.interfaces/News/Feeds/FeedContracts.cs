@@ -16,14 +16,12 @@ public sealed partial record EntryText(string Language, string Title, string Sum
 /// <summary>An update in a feed.</summary>
 /// <param name="Place">The feed's version when the entry was added; constant while it stays.</param>
 /// <param name="Seq">The feed's version when the entry last changed.</param>
-/// <param name="Update">The update.</param>
 /// <param name="Revision">The revision shown.</param>
 /// <param name="Texts">Every language variant.</param>
 /// <param name="Published">When the update was first published.</param>
 /// <param name="Revised">When this revision was published; null for the first.</param>
 /// <param name="Owner">The centre that owns it.</param>
 /// <param name="Centres">All centres that publish it, the owner first.</param>
-/// <param name="Topics">Its topics.</param>
 /// <param name="Tags">Its tags.</param>
 /// <param name="PinnedUntil">When its pin expires; null if not pinned.</param>
 /// <param name="IsImported">True if it was imported from an external source.</param>
@@ -83,7 +81,6 @@ public sealed partial record FeedWindow(
 public sealed partial record SelectedEntries(ImmutableArray<FeedEntry> Entries, UpdateCursor? Next);
 
 /// <summary>The result of pinning an entry.</summary>
-/// <param name="Feed">The feed.</param>
 /// <param name="Update">The pinned update.</param>
 /// <param name="Until">When the pin expires.</param>
 /// <param name="Version">The feed's version after the change; it may have changed since.</param>
@@ -92,7 +89,6 @@ public sealed partial record FeedPin(FeedId Feed, UpdateId Update, DateTimeOffse
 
 /// <summary>A feed in the list of feeds.</summary>
 /// <param name="Feed">Its id.</param>
-/// <param name="Version">Its version.</param>
 /// <param name="Count">The number of entries.</param>
 /// <param name="LastEntry">When the last entry was added.</param>
 [GenerateSerializer, Immutable, Alias("feed-summary")]
@@ -105,8 +101,6 @@ public sealed partial record FeedSummary(FeedId Feed, long Version, long Count, 
 public sealed partial record Wall(ImmutableArray<FeedEntry> Joint, ImmutableArray<WallCentre> Centres);
 
 /// <summary>A centre on the front page.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Name">Its name.</param>
 /// <param name="Kind">Regional or local.</param>
 /// <param name="Newest">The most recently published entry of its feed: its own or co-published. Null if the feed is empty.</param>
 /// <param name="SilentDays">The number of days since then, in Europe/Oslo; null without an entry.</param>

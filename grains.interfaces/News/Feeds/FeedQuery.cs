@@ -12,8 +12,6 @@ namespace NetworkBackend.Feeds;
 public sealed partial record FeedCursor(long? Place = null, UpdateCursor? Arrival = null);
 
 /// <summary>Asks for a page of a feed, whole or selected.</summary>
-/// <param name="Feed">The feed.</param>
-/// <param name="Selection">The selection.</param>
 /// <param name="After">The end of the previous page; null for the first.</param>
 /// <param name="Limit">The maximum number of entries.</param>
 [GenerateSerializer, Immutable, Alias("feed-query")]

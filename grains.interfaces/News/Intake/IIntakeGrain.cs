@@ -61,9 +61,7 @@ public interface IIntakeGrain : IGrainWithStringKey
 }
 
 /// <summary>A sanitised item of a source.</summary>
-/// <param name="Source">The source.</param>
 /// <param name="Keys">The keys that identify it, the most reliable first; at least one.</param>
-/// <param name="Text">Its text.</param>
 /// <param name="Link">Its URL.</param>
 /// <param name="Published">When it was published; null if the source's date is not reliable.</param>
 /// <param name="IsHeld">True if the centre's staff must approve it before publication.</param>

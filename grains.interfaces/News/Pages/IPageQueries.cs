@@ -19,7 +19,6 @@ public interface IPageQueries : IGrainWithStringKey
     /// <param name="address">Its path, or a query such as <c>?p=12</c>; <c>?</c> for its front page.</param>
     /// <param name="host">Its host. Several earlier sites can have had the same path.</param>
     /// <param name="isOnlyOfHost">False to find also what only another host had at this path.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("moved-to")]
     Task<string?> MovedTo(string address, string host, bool isOnlyOfHost, CancellationToken cancellation);
 }

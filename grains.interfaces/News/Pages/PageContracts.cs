@@ -57,7 +57,6 @@ public sealed partial record PageChange(
 );
 
 /// <summary>A static page in a list.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Texts">Title and summary in each language.</param>
 [GenerateSerializer, Immutable, Alias("page-summary")]
 public sealed partial record PageSummary(PageId Id, ImmutableArray<EntryText> Texts);

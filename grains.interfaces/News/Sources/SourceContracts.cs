@@ -62,7 +62,6 @@ public sealed partial record SourceChange(
 );
 
 /// <summary>A source, as returned to the centre's staff.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Version">Increases with every change; the source of the <c>ETag</c>.</param>
 /// <param name="Centre">The centre that imports its news.</param>
 /// <param name="Address">The URL. It follows permanent redirects automatically.</param>

@@ -38,7 +38,6 @@ public enum ConsentAnswer
 
 /// <summary>A centre and its consent.</summary>
 /// <param name="Id">The centre.</param>
-/// <param name="Consent">Its consent.</param>
 /// <param name="IsAskedAgain">True if it accepted an earlier text, and is invited again because of new content.</param>
 /// <param name="Comment">What it wrote with its answer. Only for the owner and the centre itself; null in lists.</param>
 [GenerateSerializer, Immutable, Alias("centre-consent")]
@@ -56,7 +55,6 @@ public sealed partial record CentreConsent(
 
 /// <summary>An invited centre's answer.</summary>
 /// <param name="Centre">The centre.</param>
-/// <param name="Answer">Its answer.</param>
 /// <param name="Comment">Words for the owner; null for none. They replace earlier ones.</param>
 /// <param name="Version">The version of the update that it answers to; null for the current one.</param>
 [GenerateSerializer, Immutable, Alias("invitation-answer")]

@@ -35,7 +35,6 @@ public enum MirrorResult
 }
 
 /// <summary>An update that a program mirrors.</summary>
-/// <param name="Update">The update.</param>
 /// <param name="IsLocked">True once staff have edited, withdrawn or erased it.</param>
 /// <param name="Result">What a command did; null for a query.</param>
 [GenerateSerializer, Immutable, Alias("external-update")]

@@ -44,7 +44,6 @@ public sealed partial record StaffUpdateFilter(
 
 /// <summary>An update in the list for staff.</summary>
 /// <param name="Id">The update.</param>
-/// <param name="Status">Its status.</param>
 /// <param name="Owner">The centre that owns it.</param>
 /// <param name="Title">Its title in the first language; null if all texts are erased.</param>
 /// <param name="Writer">The name of the colleague who created it; null for programs, imports, other centres and people who are erased.</param>

@@ -6,15 +6,12 @@ using NetworkBackend.Sources;
 namespace NetworkBackend.Updates;
 
 /// <summary>The origin of an imported update.</summary>
-/// <param name="Source">The source.</param>
 /// <param name="Link">Its original URL; null in lists, or if it has none.</param>
 [GenerateSerializer, Immutable, Alias("update-import")]
 public sealed partial record UpdateImport(SourceId Source, string? Link);
 
 /// <summary>The current content of an item in an external source.</summary>
 /// <param name="Owner">The centre that the source belongs to.</param>
-/// <param name="Source">The source.</param>
-/// <param name="Text">The text.</param>
 /// <param name="Link">Its original URL.</param>
 /// <param name="Published">When it was published there; null if the source's date is not reliable.</param>
 /// <param name="IsHeld">True if the centre's staff must approve it before publication.</param>

@@ -20,7 +20,6 @@ public enum MaterialKind
 }
 
 /// <summary>Marks an update as material, which stays in its list however old it is.</summary>
-/// <param name="Kind">Its kind.</param>
 /// <param name="ForWhom">Whom it is for; empty for everybody.</param>
 [GenerateSerializer, Immutable, Alias("material")]
 public sealed partial record Material(MaterialKind Kind, ImmutableArray<ForWhom> ForWhom);

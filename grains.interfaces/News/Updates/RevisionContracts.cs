@@ -7,13 +7,11 @@ using NetworkBackend.Persons;
 namespace NetworkBackend.Updates;
 
 /// <summary>The changes in one language variant of an update.</summary>
-/// <param name="Language">The language.</param>
 /// <param name="Runs">The diff of title, an empty line and text.</param>
 [GenerateSerializer, Immutable, Alias("text-change")]
 public sealed partial record TextChange(string Language, ImmutableArray<DifferenceRun> Runs);
 
 /// <summary>A permanent deletion of texts from a revision.</summary>
-/// <param name="Revision">The revision.</param>
 /// <param name="Languages">The languages of the deleted texts; empty if only files were deleted.</param>
 /// <param name="At">When they were deleted.</param>
 /// <param name="Reason">The reason; null in lists.</param>
@@ -26,7 +24,6 @@ public sealed partial record Redaction(
 );
 
 /// <summary>The request to delete texts from a revision permanently.</summary>
-/// <param name="Revision">The revision.</param>
 /// <param name="Languages">The languages; empty for all.</param>
 /// <param name="Reason">The reason, which is kept.</param>
 [GenerateSerializer, Immutable, Alias("redaction-request")]

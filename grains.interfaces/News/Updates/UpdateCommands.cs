@@ -23,7 +23,6 @@ public enum UpdateChangeKind
 
 /// <summary>The request to create an update.</summary>
 /// <param name="Owner">The centre that owns it.</param>
-/// <param name="Content">Its content.</param>
 /// <param name="Invite">Other centres to invite as co-publishers.</param>
 /// <param name="FirstPublished">When it was first published in another system; operators only. Null for news.</param>
 /// <param name="PublishAt">When to publish it automatically; null for never.</param>

@@ -38,7 +38,6 @@ public enum UpdateState
 }
 
 /// <summary>An update, as returned to the caller.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Version">Increases with every visible change; the source of the <c>ETag</c>.</param>
 /// <param name="State">Its lifecycle state.</param>
 /// <param name="Owner">The centre that owns it.</param>

@@ -22,7 +22,6 @@ public enum CentreKind
 }
 
 /// <summary>The elected user board that governs a centre.</summary>
-/// <param name="Mandate">Its mandate.</param>
 /// <param name="Seats">The number of members.</param>
 /// <param name="TermEnds">The last day of its term.</param>
 [GenerateSerializer, Immutable, Alias("board")]
@@ -66,7 +65,6 @@ public sealed partial record ContactChange(string? Telephone = null, string? Add
 /// <param name="Place">Its location.</param>
 /// <param name="Region">The region that it serves.</param>
 /// <param name="Site">The URL of its own website, http or https.</param>
-/// <param name="Departments">Its departments.</param>
 /// <param name="Values">Its values.</param>
 /// <param name="Board">Its user board.</param>
 /// <param name="Contact">Contact details. In a change, null keeps the current ones and <see cref="CentreContact.None"/> removes them.</param>
@@ -97,9 +95,7 @@ public sealed partial record CentreProfile(
 public sealed partial record CentreClosing(DateTimeOffset At, OrganisationId? Successor);
 
 /// <summary>A centre, as returned to callers.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Version">Increases with every change.</param>
-/// <param name="Profile">Its profile.</param>
 /// <param name="IsTermOver">True after the last day of its board's term, in Europe/Oslo.</param>
 /// <param name="Closing">Its end; null while it exists.</param>
 /// <param name="HasHours">Only as pages show it (<see cref="ICentreQueries.Shown"/>): true if its page has opening hours for each day.</param>
@@ -121,13 +117,10 @@ public sealed partial record CentreView(
 /// <summary>A notification for a centre, about a consultation, an activity, a source or a webhook.</summary>
 /// <param name="Seq">The position in the global sequence of changes.</param>
 /// <param name="Type">The event type, e.g. <c>response.reminder</c>.</param>
-/// <param name="Consultation">The consultation.</param>
 /// <param name="Activity">The activity.</param>
 /// <param name="At">When it happened.</param>
 /// <param name="Sections">The sections of the response that it concerns; empty for the whole response.</param>
-/// <param name="Source">The source.</param>
 /// <param name="Update">The update that was imported from the source; null if it concerns the source itself.</param>
-/// <param name="Webhook">The webhook.</param>
 [GenerateSerializer, Immutable, Alias("centre-notice")]
 public sealed partial record CentreNotice(
     long Seq,

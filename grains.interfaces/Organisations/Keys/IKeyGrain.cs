@@ -27,10 +27,8 @@ public interface IKeyGrain : IGrainWithStringKey
     /// Rotates the key: issues a successor with the same permissions, and lets both work for a while. For the organisation's leaders, operators and the holder
     /// of the key. A key can be rotated once. Safe to repeat, also after a crash.
     /// </summary>
-    /// <param name="command">The command.</param>
     /// <param name="successor">The id of the new key.</param>
     /// <param name="overlap">How long both keys work.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("rotate")]
     Task<Outcome<KeyView>> Rotate(Command command, KeyId successor, TimeSpan overlap, CancellationToken cancellation);
 
@@ -50,7 +48,6 @@ public interface IKeyGrain : IGrainWithStringKey
     /// <param name="presented">The complete key of the link.</param>
     /// <param name="session">The id of the new session.</param>
     /// <param name="device">The browser.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("sign-in")]
     Task<Outcome<KeyView>> SignIn(
         Command command,
@@ -65,10 +62,8 @@ public interface IKeyGrain : IGrainWithStringKey
     Task<Outcome<SignInLinkTarget>> LinkTarget(string presented, CancellationToken cancellation);
 
     /// <summary>Registers a passkey from the caller's device, for the organisation that the caller acts for.</summary>
-    /// <param name="command">The command.</param>
     /// <param name="device">The name of the device, 1 to 100 characters.</param>
     /// <param name="passkey">The public credential that verifies its signatures; not secret.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("add-passkey")]
     Task<Outcome<KeyView>> AddPasskey(Command command, string device, string passkey, CancellationToken cancellation);
 

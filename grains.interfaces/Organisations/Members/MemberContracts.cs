@@ -40,9 +40,7 @@ public sealed partial record MemberProfile(
 );
 
 /// <summary>A member organisation, as returned to callers.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Version">Increases with every change.</param>
-/// <param name="Profile">Its profile.</param>
 [GenerateSerializer, Immutable, Alias("member-view")]
 public sealed partial record MemberView(OrganisationId Id, long Version, MemberProfile Profile)
 {

@@ -28,7 +28,6 @@ public enum NetworkKind
 /// <summary>A network's profile.</summary>
 /// <param name="Kind">The type.</param>
 /// <param name="Name">The name.</param>
-/// <param name="Goals">Its goals.</param>
 /// <param name="From">Its first day.</param>
 /// <param name="To">Its last day; required for a learning network.</param>
 /// <param name="Purpose">What the network is for. A change erases the earlier text.</param>
@@ -51,9 +50,7 @@ public sealed partial record NetworkProfile(
 );
 
 /// <summary>A network, as returned to callers.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Version">Increases with every change.</param>
-/// <param name="Profile">Its profile.</param>
 /// <param name="ClosedAt">The end of its last day in Europe/Oslo, once that has passed; null while the network is open.</param>
 [GenerateSerializer, Immutable, Alias("network-view")]
 public sealed partial record NetworkView(NetworkId Id, long Version, NetworkProfile Profile, DateTimeOffset? ClosedAt)
@@ -92,7 +89,6 @@ public enum MembershipState
 public sealed partial record MembershipPeriod(DateOnly Since, DateOnly? Until);
 
 /// <summary>An organisation's membership in a network.</summary>
-/// <param name="Network">The network.</param>
 /// <param name="Member">The organisation.</param>
 /// <param name="Version">Increases with every change.</param>
 /// <param name="Role"><c>coordinator</c>, <c>member</c>, <c>observer</c> or <c>supporter</c>.</param>
@@ -148,7 +144,6 @@ public sealed partial record NetworkStanding(
 }
 
 /// <summary>A coordinator has removed its network from an item, for good.</summary>
-/// <param name="Network">The network.</param>
 /// <param name="Reason">Why; null if that was erased.</param>
 [GenerateSerializer, Immutable, Alias("network-removal")]
 public sealed partial record NetworkRemoval(

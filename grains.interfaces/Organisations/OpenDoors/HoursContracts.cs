@@ -51,7 +51,6 @@ public enum Season
 }
 
 /// <summary>The question whether a centre is open in a season.</summary>
-/// <param name="Season">The season.</param>
 /// <param name="From">Its first day.</param>
 /// <param name="Until">Its last day.</param>
 [GenerateSerializer, Immutable, Alias("season-question")]

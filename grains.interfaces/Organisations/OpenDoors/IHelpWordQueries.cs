@@ -11,7 +11,6 @@ public interface IHelpWordQueries : IGrainWithStringKey
     /// </summary>
     /// <param name="typed">The search as typed.</param>
     /// <param name="language"><c>nb</c>, <c>nn</c> or <c>en</c>.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("find")]
     Task<ImmutableArray<FoundHelp>> Find(string typed, string language, CancellationToken cancellation);
 }

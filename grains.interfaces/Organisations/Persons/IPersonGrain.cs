@@ -80,10 +80,8 @@ public interface IPersonGrain : IGrainWithStringKey
     /// account per provider, and for operators if the person acts for several organisations. An account that is linked to somebody else is refused. It counts
     /// only for the organisation of the key, and for all of the person's if an operator links it, also if it was linked before. Idempotent.
     /// </summary>
-    /// <param name="command">The command.</param>
     /// <param name="issuer">The provider's name in this installation's configuration.</param>
     /// <param name="identity">The lower-case hexadecimal SHA-256 of the token's subject. Stored only as a keyed hash, outside of the journal.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("link-identity")]
     Task<Outcome<PersonView>> LinkIdentity(
         Command command,

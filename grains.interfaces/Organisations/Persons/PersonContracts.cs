@@ -34,7 +34,6 @@ public sealed partial record PersonCorrection(string? Name, string? Email);
 
 /// <summary>A person's role in an organisation.</summary>
 /// <param name="Organisation">The organisation.</param>
-/// <param name="Role">The role.</param>
 [GenerateSerializer, Immutable, Alias("authority")]
 public sealed partial record Authority(OrganisationId Organisation, Role Role);
 
@@ -46,7 +45,6 @@ public sealed partial record Authority(OrganisationId Organisation, Role Role);
 public sealed partial record LinkedIdentity(string Issuer, DateTimeOffset Linked, KeyId? With = null);
 
 /// <summary>To whom an identity is linked, and where it signs them in.</summary>
-/// <param name="Person">The person.</param>
 /// <param name="Organisation">The only organisation for which it counts; null for all of the person's.</param>
 /// <param name="Credential">Tells the identity from the person's others. Random, so it says nothing about whom a token is about.</param>
 [GenerateSerializer, Immutable, Alias("identity-link")]
@@ -125,9 +123,7 @@ public sealed partial record PersonRegistration(
 );
 
 /// <summary>A member of an organisation's staff.</summary>
-/// <param name="Person">The person.</param>
 /// <param name="Details">Name and e-mail address.</param>
-/// <param name="Role">The role.</param>
 /// <param name="NeedsOperator">True if only an operator can give the person a higher role; always false for callers who are no leaders.</param>
 [GenerateSerializer, Immutable, Alias("staff-view")]
 public sealed partial record StaffView(PersonId Person, PersonDetails? Details, Role Role, bool NeedsOperator = false);

@@ -5,7 +5,6 @@ namespace NetworkBackend.DeclaredTexts;
 
 /// <summary>A declared text, whatever record it is in.</summary>
 /// <param name="path">Its place in the record's JSON, e.g. <c>contact.telephone</c>.</param>
-/// <param name="declaration">Its declaration.</param>
 /// <param name="isRequired">True if it cannot be null.</param>
 public abstract class TextField(string path, TextAttribute declaration, bool isRequired)
 {

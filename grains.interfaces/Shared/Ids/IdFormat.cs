@@ -3,7 +3,6 @@ namespace NetworkBackend.Ids;
 /// <summary>Describes the format of an id, for error messages and the API's documentation.</summary>
 /// <param name="description">The format in words.</param>
 /// <param name="pattern">The format as a regular expression for the whole text.</param>
-/// <param name="example">An example.</param>
 [AttributeUsage(AttributeTargets.Struct)]
 public class IdFormatAttribute(string description, string pattern, string example) : Attribute
 {
@@ -18,7 +17,6 @@ public class IdFormatAttribute(string description, string pattern, string exampl
 }
 
 /// <summary>The format of <see cref="IdShape.IsSlug"/>.</summary>
-/// <param name="example">An example.</param>
 public sealed class SlugFormatAttribute(string example)
     : IdFormatAttribute(
         "1 to 64 of a-z, 0-9 and hyphen, starting and ending with a letter or digit",
@@ -31,7 +29,6 @@ public sealed class SlugFormatAttribute(string example)
 }
 
 /// <summary>The format of <see cref="IdShape.IsPrefixed"/>.</summary>
-/// <param name="prefix">The prefix.</param>
 public sealed class PrefixedFormatAttribute(string prefix)
     : IdFormatAttribute(
         $"{prefix}- and 8 to 40 of a-z and 0-9",

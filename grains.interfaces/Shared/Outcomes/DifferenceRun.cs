@@ -15,6 +15,5 @@ public enum RunKind
 
 /// <summary>A run of text in a word-level diff.</summary>
 /// <param name="Kind">Whether it was kept, removed or added.</param>
-/// <param name="Text">The text.</param>
 [GenerateSerializer, Immutable, Alias("difference-run")]
 public sealed partial record DifferenceRun(RunKind Kind, string Text);

@@ -38,7 +38,6 @@ public sealed partial record SearchCursor(int Tier, long Number);
 
 /// <summary>A search result.</summary>
 /// <param name="Kind">Its type.</param>
-/// <param name="Id">Its id.</param>
 /// <param name="Date">The publication of an update, the start of an activity, or the deadline of a consultation; null for other types.</param>
 /// <param name="Language">The language of the best matching text; null if unknown.</param>
 /// <param name="Title">Its title or name in that language.</param>
@@ -71,7 +70,6 @@ public sealed partial record FoundThing(
 }
 
 /// <summary>Plain text with highlighted matches.</summary>
-/// <param name="Text">The text.</param>
 /// <param name="Marks">The matches, in order and without overlap.</param>
 [GenerateSerializer, Immutable, Alias("marked-text")]
 public sealed partial record MarkedText(string Text, ImmutableArray<TextMark> Marks);

@@ -1,8 +1,6 @@
 namespace NetworkBackend.Selections;
 
 /// <summary>A public list with a selection, which is all that the address of a feed says.</summary>
-/// <param name="List">The list.</param>
-/// <param name="Selection">The selection.</param>
 public sealed record SelectedList(PublicList List, Selection Selection)
 {
     /// <summary>Reads a path with its query, or a whole URL. Returns either the list, or what is wrong with the address.</summary>

@@ -25,9 +25,7 @@ public interface IUnsavedTexts : IGrainWithStringKey
     /// </summary>
     /// <param name="by">Who typed it.</param>
     /// <param name="organisation">The organisation that the page belongs to; null for the installation.</param>
-    /// <param name="text">The text.</param>
     /// <param name="continued">The text that the page showed when it was opened, and that this one replaces; null if there was none.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     /// <returns>True if this version is kept; false if a newer one is, or if the form was sent.</returns>
     [Alias("keep")]
     Task<bool> Keep(
@@ -44,7 +42,6 @@ public interface IUnsavedTexts : IGrainWithStringKey
     /// <param name="of">The text.</param>
     /// <param name="continued">The text that the page showed when it was opened, which is deleted too; null if there was none.</param>
     /// <param name="why">What became of it.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("end")]
     Task End(
         Caller by,
@@ -60,7 +57,6 @@ public interface IUnsavedTexts : IGrainWithStringKey
     /// <param name="organisation">The organisation that the page belongs to; null for the installation.</param>
     /// <param name="of">The text.</param>
     /// <param name="continuedAs">The number of the page that shows it, where more may have been typed; null if none does.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     [Alias("move-to-bin")]
     Task MoveToBin(
         Caller by,

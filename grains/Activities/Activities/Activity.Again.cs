@@ -13,7 +13,6 @@ internal sealed partial record Activity
     /// and what was true of this activity only stay behind: participants, co-organisers and their seats, links and funding, and at another centre the place,
     /// the partners and the offering.
     /// </summary>
-    /// <param name="by">The caller.</param>
     /// <param name="again">When and where.</param>
     public (NewActivity? Plan, Refusal? Refusal) Again(Caller by, ActivityAgain again)
     {

@@ -45,7 +45,6 @@ internal sealed partial record Activity
         ];
 
     /// <summary>Checks what a decision leads to, because several commands publish, and several change the place.</summary>
-    /// <param name="decision">The decision.</param>
     /// <param name="by">The caller. Operators may record activities of former members, and of networks that have ended.</param>
     /// <param name="open">The networks that the caller may name.</param>
     public Decision<ActivityEvent> WithinNetwork(

@@ -27,7 +27,6 @@ internal sealed partial record Activity
     /// <summary>Begins the times to answer again that ran out while the server was down.</summary>
     /// <param name="resumed">The end of the downtime.</param>
     /// <param name="renewed">The ends of the times that began again before. These run out.</param>
-    /// <param name="now">The current time.</param>
     public Decision<ActivityEvent> RenewAnswers(
         DateTimeOffset resumed,
         IReadOnlyCollection<(RegistrationId, DateTimeOffset?)> renewed,

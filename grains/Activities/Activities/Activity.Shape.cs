@@ -19,11 +19,9 @@ internal sealed partial record Activity
     public ImmutableArray<OrganisationId> Unaware { get; init; } = [];
 
     /// <summary>Changes the format or schedule, and in the same events the state of each affected registration. No registration is lost.</summary>
-    /// <param name="by">The caller.</param>
     /// <param name="basedOn">The revision that the change is based on.</param>
     /// <param name="change">The requested change.</param>
     /// <param name="reasonHash">The hash of the reason's text.</param>
-    /// <param name="now">The current time.</param>
     /// <param name="surroundings">The houses, if the place may change.</param>
     public Decision<ActivityEvent> Reshape(
         Caller by,
@@ -341,7 +339,6 @@ internal sealed partial record Activity
     /// <param name="given">The changes so far.</param>
     /// <param name="moved">True if the date changed.</param>
     /// <param name="asksAgain">True if not choosing now costs the seat, and did not when registrants were first asked.</param>
-    /// <param name="now">The current time.</param>
     private SeatAllocation Rehoused(SeatAllocation given, bool moved, bool asksAgain, DateTimeOffset now)
     {
         var giving = Giving(now);

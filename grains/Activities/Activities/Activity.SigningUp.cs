@@ -11,11 +11,9 @@ namespace NetworkBackend.Activities;
 internal sealed partial record Activity
 {
     /// <summary>Registers a person, last in the order of arrival.</summary>
-    /// <param name="by">The caller.</param>
     /// <param name="id">The id of the new registration.</param>
     /// <param name="registration">The requested registration.</param>
     /// <param name="earlier">The same person's earlier registrations.</param>
-    /// <param name="now">The current time.</param>
     /// <param name="repeats">The registration that the same person has already, if that is no reason to refuse this one.</param>
     public Decision<ActivityEvent> Register(
         Caller by,
@@ -139,6 +137,5 @@ internal sealed partial record Activity
 }
 
 /// <summary>The registration that somebody has already who is registered again.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="IsKnownToCaller">True if whoever registers them again may know of it. Only then does the new one take no seat.</param>
 internal sealed record FirstRegistration(RegistrationId Id, bool IsKnownToCaller);

@@ -55,7 +55,6 @@ internal abstract record ActivityEvent;
 
 /// <param name="Owner">The centre that proposed it.</param>
 /// <param name="Facts">Its description and times.</param>
-/// <param name="Format">The format.</param>
 /// <param name="Seats">The seat pools.</param>
 /// <param name="Rules">The rules for giving seats.</param>
 /// <param name="At">The time of the proposal.</param>
@@ -274,7 +273,6 @@ internal sealed record SeatsChanged(ImmutableArray<SeatChange> Changes) : Activi
 internal sealed record RegistrantsForgotten : ActivityEvent;
 
 /// <summary>The texts of earlier descriptions and programmes were erased.</summary>
-/// <param name="Hashes">Their hashes.</param>
 /// <param name="Reason">Why. It must not repeat what was erased.</param>
 internal sealed record ActivityRedacted(ImmutableArray<string> Hashes, string Reason) : ActivityEvent
 {

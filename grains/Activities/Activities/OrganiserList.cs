@@ -12,7 +12,6 @@ namespace NetworkBackend.Activities;
 /// <param name="InvitedCentres">The other centres, with their answers.</param>
 /// <param name="InvitedMembers">The same for member organisations.</param>
 /// <param name="Partners">The partners in its description.</param>
-/// <param name="Phase">Its phase.</param>
 internal sealed record OrganiserList(
     OrganisationId Owner,
     ImmutableArray<CentreConsent> InvitedCentres,

@@ -12,7 +12,6 @@ namespace NetworkBackend.Agendas;
 /// <param name="OnMap">The town in which people find it.</param>
 internal sealed record ActivityPlace(OccurrencePlace Shown, House? Host, Place? OnMap)
 {
-    /// <param name="format">The format.</param>
     /// <param name="line">The place as staff wrote it.</param>
     /// <param name="location">Whether that is in a house; null if nobody has said.</param>
     /// <param name="organisers">The organisers, the owner first.</param>

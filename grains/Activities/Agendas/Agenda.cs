@@ -19,7 +19,6 @@ internal static class Agenda
     /// <param name="activities">The activities that are wanted.</param>
     /// <param name="standIns">The dates of offerings whose place any activity takes, wanted or not.</param>
     /// <param name="period">The days.</param>
-    /// <param name="now">The current time.</param>
     public static IEnumerable<Occurrence> Of(
         ImmutableArray<PlacedOffering> offerings,
         IEnumerable<PlacedActivity> activities,

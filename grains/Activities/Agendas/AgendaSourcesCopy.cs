@@ -178,7 +178,6 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
     /// <summary>An entry of the change log.</summary>
     private sealed record Entry(long Position, string Resource, string Id);
 
-    /// <param name="Sources">The sources.</param>
     /// <param name="Position">They include all public changes up to this one.</param>
     /// <param name="Loaded">When they were last read whole, as a timestamp of the clock.</param>
     private sealed record Copy(AgendaSources Sources, long Position, long Loaded);

@@ -13,9 +13,7 @@ internal static class CalendarSeries
     /// <summary>How far ahead differences are written. Calendars read the file again long before.</summary>
     private const int DaysAhead = 730;
 
-    /// <param name="offering">The offering.</param>
     /// <param name="activities">The activities of its centre, some of which may give seats to its dates.</param>
-    /// <param name="now">The current time.</param>
     public static OfferingCalendar Of(
         PlacedOffering offering,
         IEnumerable<PlacedActivity> activities,

@@ -8,9 +8,6 @@ using NetworkBackend.Shared.Calendars;
 namespace NetworkBackend.Agendas;
 
 /// <summary>Chooses from the agenda what a selection asks for. It changes no occurrence. Pure.</summary>
-/// <param name="sources">The sources.</param>
-/// <param name="selection">The selection.</param>
-/// <param name="now">The current time.</param>
 /// <param name="withWords">The ids of the offerings and activities with the selection's words; null if it has none.</param>
 /// <param name="inFormerRegions">The centres that its renamed regions stand for.</param>
 internal sealed class SelectedAgenda(

@@ -9,7 +9,6 @@ namespace NetworkBackend.Agendas;
 
 /// <summary>A house or an offering as activities last heard of it.</summary>
 /// <param name="Resource"><c>centre</c> or <c>offering</c>, as in the change log.</param>
-/// <param name="Id">Its id.</param>
 /// <param name="Version">The number of changes that were passed on.</param>
 /// <param name="Facts">The <see cref="WatchedFacts"/> as JSON; empty for none.</param>
 /// <param name="Pending">The same after a change that is being passed on; null if there is none.</param>

@@ -45,7 +45,6 @@ internal sealed record Evaluation
     /// <param name="basedOn">The version that the change is based on; 0 for a new evaluation.</param>
     /// <param name="plan">The questions and their settings.</param>
     /// <param name="language">The language of the common questions.</param>
-    /// <param name="now">The current time.</param>
     public Decision<EvaluationEvent> Plan(
         ActivityStanding standing,
         int basedOn,
@@ -157,8 +156,6 @@ internal sealed record Evaluation
     /// <summary>Records an answer. The transaction checks that the same participant has not answered before.</summary>
     /// <param name="standing">The activity's state as the caller sees it.</param>
     /// <param name="noTicket">Why the caller may not answer; null if they may.</param>
-    /// <param name="answers">The answers.</param>
-    /// <param name="now">The current time.</param>
     /// <param name="isRepeat">True if the person has answered with another sign-up.</param>
     public Decision<EvaluationEvent> Answer(
         ActivityStanding standing,

@@ -11,7 +11,6 @@ namespace NetworkBackend.Evaluations;
 internal abstract record EvaluationEvent;
 
 /// <summary>The questions were created or replaced.</summary>
-/// <param name="Questions">The questions.</param>
 /// <param name="Until">The end of the evaluation.</param>
 /// <param name="HiddenBelow">The minimum number of answers for results to be shown.</param>
 /// <param name="IsPublic">True if everybody found the activity at that time.</param>
@@ -36,7 +35,6 @@ internal sealed record EvaluationClosed(DateTimeOffset Dated, bool IsPublic = fa
     : EvaluationEvent;
 
 /// <summary>Free-text answers with these hashes were erased.</summary>
-/// <param name="Hashes">Their hashes.</param>
 /// <param name="Reason">Why.</param>
 /// <param name="Replacement">The hash of the text that is left, if only some words were erased.</param>
 internal sealed record EvaluationRedacted(ImmutableArray<string> Hashes, string Reason, string? Replacement = null)

@@ -51,7 +51,6 @@ internal sealed record OfferingMoved(OfferingState To, DateTimeOffset At) : Offe
 /// <param name="On">The day on which somebody confirmed that all of it is right.</param>
 internal sealed record OfferingChecked(DateOnly On) : OfferingEvent;
 
-/// <param name="Day">The day.</param>
 /// <param name="People">How many came; null if the number was removed.</param>
 internal sealed record OfferingCounted(DateOnly Day, int? People) : OfferingEvent;
 
@@ -107,12 +106,10 @@ internal sealed partial record Offering
 
     private bool IsShown => State is OfferingState.Published or OfferingState.Paused;
 
-    /// <param name="by">The caller.</param>
     /// <param name="isMember">True if the caller's organisation is in one of its networks.</param>
     public bool IsSeenBy(Caller by, bool isMember = false) =>
         Facts is not null && (IsPublic || by.MayReadFor(Owner) || (IsShown && isMember));
 
-    /// <param name="by">The caller.</param>
     /// <param name="owner">The centre that it is for.</param>
     /// <param name="facts">What is said about it, with hashes. <see cref="OfferingRules"/> has checked the texts.</param>
     /// <param name="publish">True to publish it at once.</param>
@@ -180,10 +177,7 @@ internal sealed partial record Offering
         : new OfferingChecked(today);
 
     /// <summary>Lets a day be as in other weeks again, and forgets how many came.</summary>
-    /// <param name="by">The caller.</param>
     /// <param name="facts">What is said about it, without the exception.</param>
-    /// <param name="day">The day.</param>
-    /// <param name="now">The current time.</param>
     public Decision<OfferingEvent> Restore(Caller by, OfferingFacts facts, DateOnly day, DateTimeOffset now) =>
         Change(by, facts, now) is var changed && (changed.Refusal is not null || Counts.All(it => it.Day != day))
             ? changed

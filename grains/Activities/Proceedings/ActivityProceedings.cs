@@ -96,7 +96,6 @@ internal sealed record ActivityProceedings
     /// <param name="redaction">What to erase.</param>
     /// <param name="versions">The versions of the text that the request is about: one, or all.</param>
     /// <param name="reasonHash">The hash of the stored reason.</param>
-    /// <param name="now">The current time.</param>
     public Decision<ProceedingsEvent> Redact(
         ActivityStanding standing,
         PartRedaction redaction,
@@ -138,7 +137,6 @@ internal sealed record ActivityProceedings
     }
 
     /// <summary>Agrees to the minutes as the caller read them.</summary>
-    /// <param name="by">The caller.</param>
     /// <param name="standing">The activity's state as the caller sees it.</param>
     /// <param name="hash">The hash of the version that they read.</param>
     public Decision<ProceedingsEvent> Agree(Caller by, ActivityStanding standing, string hash) =>

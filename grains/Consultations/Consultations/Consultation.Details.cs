@@ -50,10 +50,8 @@ internal sealed partial record Consultation
         );
     }
 
-    /// <param name="by">The caller.</param>
     /// <param name="basedOn">The revision that the change is based on; null for any.</param>
     /// <param name="change">The requested change.</param>
-    /// <param name="now">The current time.</param>
     /// <param name="coordinates">True if the caller edits for a centre that coordinates the national network.</param>
     public Decision<ConsultationEvent> Change(
         Caller by,

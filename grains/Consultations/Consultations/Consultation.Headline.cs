@@ -21,7 +21,6 @@ internal sealed partial record Consultation
         return isCurrent ? null : ConsultationRefusals.HeadlineChangedSinceRead();
     }
 
-    /// <param name="by">The caller.</param>
     /// <param name="redaction">The request.</param>
     /// <param name="texts">
     /// The hashes of all texts that it concerns. For the headline, that is the submitted file.

@@ -10,7 +10,6 @@ namespace NetworkBackend.Consultations;
 internal sealed partial record Consultation
 {
     /// <summary>No date refuses this, because the letter has left already.</summary>
-    /// <param name="by">The caller.</param>
     /// <param name="sentFile">The hash of the file that was sent; null for the current one.</param>
     /// <param name="now">The current time, which becomes that of the submission.</param>
     public Decision<ConsultationEvent> ConfirmSending(Caller by, FileHash? sentFile, DateTimeOffset now)

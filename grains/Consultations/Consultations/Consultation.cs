@@ -133,11 +133,9 @@ internal sealed partial record Consultation
         return isAsPreviewed ? null : ConsultationRefusals.ChangedMeanwhile;
     }
 
-    /// <param name="by">The caller.</param>
     /// <param name="submission">The requested submission.</param>
     /// <param name="madeOf">The state from which the file was rendered. It must be the current one.</param>
     /// <param name="made">The submission with the rendered file; null if a refusal prevented the rendering.</param>
-    /// <param name="now">The current time.</param>
     public Decision<ConsultationEvent> Submit(
         Caller by,
         NewSubmission submission,

@@ -193,7 +193,6 @@ internal sealed record OutcomeRecorded(ImmutableArray<StoredPoint> Points) : Con
 /// <param name="Number">The number of the section, comment or amendment.</param>
 /// <param name="Version">The version of the section; null if all earlier ones were erased.</param>
 /// <param name="Centre">The centre that gave the verdict.</param>
-/// <param name="Hashes">Their hashes.</param>
 /// <param name="Reason">Why. It must not repeat what was erased.</param>
 internal sealed record ResponseRedacted(
     ResponsePart Part,

@@ -22,7 +22,6 @@ internal sealed partial record JointResponse
     public bool IsPart(int section) => section >= 1 && section <= Sections.Length && Order?.Contains(section) != false;
 
     /// <summary>Moves a section. A deleted one comes back.</summary>
-    /// <param name="by">The caller.</param>
     /// <param name="section">The section's number.</param>
     /// <param name="before">The number of the section that it comes to stand before; null for the end.</param>
     /// <param name="cannotWork">Why the consultation accepts no work; null if it does.</param>

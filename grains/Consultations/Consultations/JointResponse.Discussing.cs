@@ -50,12 +50,10 @@ internal sealed partial record JointResponse
         };
 
     /// <summary>Proposes an amendment again. An open one came in time, so the comment stop does not apply to it.</summary>
-    /// <param name="by">The caller.</param>
     /// <param name="old">The amendment that collides.</param>
     /// <param name="renewed">The same changes on a later version; null if it does not collide with that.</param>
     /// <param name="plan">The planned times.</param>
     /// <param name="cannotWork">Why the consultation accepts no work; null if it does.</param>
-    /// <param name="now">The current time.</param>
     public Decision<ConsultationEvent> Renew(
         Caller by,
         AmendmentView old,
@@ -78,7 +76,6 @@ internal sealed partial record JointResponse
     }
 
     /// <summary>Accepts an amendment and applies it to the text.</summary>
-    /// <param name="by">The caller.</param>
     /// <param name="id">The amendment's number.</param>
     /// <param name="carriedTo">The section's version with which the amendment was merged.</param>
     /// <param name="written">The resulting section; null if the text already contains the amendment.</param>

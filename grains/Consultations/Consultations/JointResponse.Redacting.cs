@@ -17,7 +17,6 @@ internal sealed partial record JointResponse
     /// <summary>True for an answer to the text that is being worked on. Only its party can change its words.</summary>
     public bool StillCounts(CentreVerdict verdict) => IsUnderWay && LapsedOn(verdict).IsEmpty;
 
-    /// <param name="by">The caller.</param>
     /// <param name="redaction">The requested redaction.</param>
     /// <param name="texts">The hashes of all texts that it concerns, also of erased ones.</param>
     public Decision<ConsultationEvent> Redact(Caller by, ResponseRedaction redaction, ImmutableArray<string> texts)

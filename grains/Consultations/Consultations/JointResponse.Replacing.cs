@@ -20,7 +20,6 @@ internal sealed partial record JointResponse
         : Decision.AlreadySo;
 
     /// <summary>The events of a new version of a section.</summary>
-    /// <param name="by">The caller.</param>
     /// <param name="written">The new version.</param>
     /// <param name="replaced">The organisation whose text the caller decided to replace; null if there is none.</param>
     private ImmutableArray<ConsultationEvent> Written(Caller by, Section written, OrganisationId? replaced) =>

@@ -134,7 +134,6 @@ internal sealed partial record JointResponse
             _ => new ResponseFileDiscarded(now),
         };
 
-    /// <param name="by">The caller.</param>
     /// <param name="basedOn">The revision that the change is based on; null for any.</param>
     /// <param name="revision">The consultation's current revision.</param>
     /// <param name="change">The requested change.</param>

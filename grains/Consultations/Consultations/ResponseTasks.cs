@@ -10,7 +10,6 @@ internal static class ResponseTasks
     /// <param name="text">The joint text.</param>
     /// <param name="party">One of its parties.</param>
     /// <param name="isAsked">True if comments or amendments wait for the party's answer.</param>
-    /// <param name="now">The current time.</param>
     public static ImmutableArray<ResponseStep> Of(
         Consultation text,
         OrganisationId party,

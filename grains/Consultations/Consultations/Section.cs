@@ -50,7 +50,6 @@ internal sealed record SignedSection(int Number, int Version, string Hash);
 
 /// <summary>An organisation's verdict, bound to the text that it read.</summary>
 /// <param name="Centre">The organisation.</param>
-/// <param name="Verdict">The verdict.</param>
 /// <param name="Except">The numbers of the sections that it does not sign.</param>
 /// <param name="TextHash">The hash of its stored statement; null if it has none.</param>
 /// <param name="Read">The sections that it read.</param>

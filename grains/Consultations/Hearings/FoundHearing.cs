@@ -40,7 +40,6 @@ internal sealed record HearingLists(ImmutableArray<Uri> Addresses)
 
 /// <summary>A public hearing as its issuer lists it.</summary>
 /// <param name="Address">The URL of its page without tracking parameters, which identifies it.</param>
-/// <param name="Title">The title.</param>
 /// <param name="Issuer">The name of the issuer.</param>
 /// <param name="Reference">The issuer's case number; null if unknown.</param>
 /// <param name="Deadline">The deadline; null if only the hearing's page has it.</param>

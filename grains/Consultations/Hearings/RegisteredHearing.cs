@@ -3,7 +3,6 @@ using NetworkBackend.Consultations;
 namespace NetworkBackend.Hearings;
 
 /// <summary>A consultation that may be about a hearing in a list.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Profile">Its description.</param>
 /// <param name="IsOver">True if its time has passed.</param>
 /// <param name="IsFollowed">True if it follows a hearing in a list already.</param>

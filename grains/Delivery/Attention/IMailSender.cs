@@ -24,8 +24,6 @@ internal interface IMailConnection : IAsyncDisposable
 /// <summary>An e-mail.</summary>
 /// <param name="Id">Says which message this is: the same in each attempt to send it, so that mailboxes can drop copies.</param>
 /// <param name="Address">The recipient's address.</param>
-/// <param name="Subject">The subject.</param>
-/// <param name="Text">The text.</param>
 internal sealed record MailMessage(string Id, string Address, string Subject, string Text)
 {
     /// <summary>Returns the type's name only, so that logs never contain personal data.</summary>

@@ -68,7 +68,6 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
 
     /// <summary>The next message that is due; null if there is none. New ones come first, so that they never wait for those that fail.</summary>
     /// <param name="except">The recipients to whom something is being sent: they get their messages in order.</param>
-    /// <param name="cancellation">Cancels the query.</param>
     public async Task<QueuedMail?> Next(IReadOnlyCollection<string> except, CancellationToken cancellation) =>
         (
             await readModel.Query(

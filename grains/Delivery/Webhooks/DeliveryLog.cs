@@ -112,8 +112,6 @@ internal sealed class DeliveryLog(
         ).FirstOrDefault();
 
     /// <summary>Records a successful delivery.</summary>
-    /// <param name="webhook">The webhook.</param>
-    /// <param name="delivery">The delivery.</param>
     /// <param name="result">The result of the request.</param>
     /// <param name="isBack">True if the delivery before it failed.</param>
     /// <param name="cancellation">Cancels the operation.</param>
@@ -137,8 +135,6 @@ internal sealed class DeliveryLog(
         );
 
     /// <summary>Records a failed delivery.</summary>
-    /// <param name="webhook">The webhook.</param>
-    /// <param name="delivery">The delivery.</param>
     /// <param name="result">The result of the request.</param>
     /// <param name="next">The time of the next attempt; null to give up.</param>
     /// <param name="health">The webhook's new state.</param>

@@ -47,12 +47,10 @@ internal sealed record Webhook
     public static bool MayRead(Caller by, OrganisationId? organisation) =>
         organisation is { } id ? by.MayReadFor(id) : by.IsOperator;
 
-    /// <param name="by">The caller.</param>
     /// <param name="draft">The requested webhook.</param>
     /// <param name="secretOf">The value from which its secret is derived.</param>
     /// <param name="organisationExists">False if there is no such centre or member.</param>
     /// <param name="others">The number of the organisation's webhooks. Those registered concurrently may be missing.</param>
-    /// <param name="now">The current time.</param>
     public Decision<WebhookEvent> Register(
         Caller by,
         WebhookDraft draft,

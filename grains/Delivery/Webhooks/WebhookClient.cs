@@ -50,10 +50,8 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
     /// <param name="webhook">The webhook's id, which tells a server with several webhooks which secret to use.</param>
     /// <param name="address">The webhook's URL.</param>
     /// <param name="message">The message's id, the same for each attempt.</param>
-    /// <param name="body">The body.</param>
     /// <param name="secrets">The valid secrets. The message is signed once with each.</param>
     /// <param name="isDoubtful">True if the last delivery failed, or for a test.</param>
-    /// <param name="cancellation">Cancels the request.</param>
     public async Task<CallResult> Post(
         WebhookId webhook,
         string address,

@@ -18,7 +18,6 @@ internal static class WebhookMessage
 
     /// <summary>The body, the same for each attempt.</summary>
     /// <param name="source">The URL of this installation's changes.</param>
-    /// <param name="notification">The notification.</param>
     public static byte[] Body(string source, WebhookNotification notification)
     {
         using MemoryStream stream = new();

@@ -36,7 +36,6 @@ internal sealed record StoredFile
     public bool IsRemoved { get; init; }
 
     /// <param name="id">The id of this version.</param>
-    /// <param name="by">The caller.</param>
     /// <param name="draft">The file.</param>
     /// <param name="mayOwn">True if its owner may publish.</param>
     /// <param name="replaced">What it replaces; null if that does not exist, and for a new file.</param>
@@ -50,7 +49,6 @@ internal sealed record StoredFile
             _ => new FileStored(draft.Owner, draft.Hash, replaced?.Address ?? id, (replaced?.Last ?? 0) + 1),
         };
 
-    /// <param name="by">The caller.</param>
     /// <param name="isShown">True if something shows it now.</param>
     /// <param name="wasPublic">True if everybody could read it before.</param>
     public Decision<FileEvent> Remove(Caller by, bool isShown, bool wasPublic) =>

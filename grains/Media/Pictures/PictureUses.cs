@@ -7,7 +7,6 @@ namespace NetworkBackend.Pictures;
 
 /// <summary>Something that has a picture.</summary>
 /// <param name="Kind">The grain type.</param>
-/// <param name="Id">The id.</param>
 /// <param name="Audience">Who may see it.</param>
 internal sealed record PictureUse(string Kind, string Id, PictureAudience Audience);
 
@@ -35,10 +34,7 @@ internal static class PictureUses
         );
 
     /// <summary>Who has to hear of a change of a picture.</summary>
-    /// <param name="readModel">The read model.</param>
-    /// <param name="picture">The picture.</param>
     /// <param name="isRemoved">True to include everybody who could ever see it, because they may have a copy.</param>
-    /// <param name="cancellation">Cancels the query.</param>
     public static async Task<PictureFollowers> Followers(
         IReadModel readModel,
         PictureId picture,

@@ -6,7 +6,6 @@ namespace NetworkBackend.Feeds;
 
 /// <summary>The caller who wants to pin or unpin an entry, with the facts that decide about it. Each organisation decides about its own feed.</summary>
 /// <param name="By">The caller.</param>
-/// <param name="Feed">The feed.</param>
 /// <param name="MayRead">True if the feed exists and the caller may read it.</param>
 /// <param name="Coordinates">True if the caller acts for a coordinator of the feed's network.</param>
 /// <param name="IsClosed">True if the last day of that network has passed.</param>

@@ -18,8 +18,6 @@ internal sealed class ItemMatcher(KnownItems known)
     /// <summary>The kinds of keys that identify an item on their own, most reliable first.</summary>
     private static readonly ImmutableArray<string> names = [KeyNames.Post, KeyNames.Id, KeyNames.Guid];
 
-    /// <param name="centre">The centre.</param>
-    /// <param name="item">The item.</param>
     /// <param name="at">The item's date of publication, or the current time if it has none.</param>
     /// <param name="cancellation">Cancels the operation.</param>
     public async Task<ItemMatch> Find(

@@ -48,7 +48,6 @@ internal sealed record EditablePage
 
     /// <param name="isEditor">True for operators, and for editors of a centre that coordinates the national network, or that the page belongs to.</param>
     /// <param name="texts">The hashes of the new texts, by language.</param>
-    /// <param name="now">The current time.</param>
     /// <param name="centre">The centre that it belongs to from now on; null to change nothing.</param>
     /// <param name="files">Its files from now on; null to change nothing.</param>
     public Decision<PageEvent> Write(
@@ -107,7 +106,6 @@ internal sealed record EditablePage
 }
 
 /// <summary>Files that somebody wants on a page.</summary>
-/// <param name="Ids">Their ids.</param>
 /// <param name="AreMissing">True if one does not exist, or if the caller may not publish it.</param>
 /// <param name="AreTwice">True if two are versions of the same one.</param>
 internal sealed record NewPageFiles(ImmutableArray<FileId> Ids, bool AreMissing = false, bool AreTwice = false);

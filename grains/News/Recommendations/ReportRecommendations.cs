@@ -28,7 +28,6 @@ internal sealed record RecommendationsChanged(
     bool IsPublic
 ) : RecommendationEvent;
 
-/// <param name="Number">Its number.</param>
 /// <param name="Entry">The answer.</param>
 /// <param name="IsPublic">True if everybody may read the report.</param>
 internal sealed record RecommendationAnswered(int Number, StoredEntry Entry, bool IsPublic) : RecommendationEvent;
@@ -39,7 +38,6 @@ internal sealed record RecommendationSeen(int Number, StoredEntry Entry, bool Is
 /// <summary>Texts were erased.</summary>
 internal sealed record RecommendationsRedacted(ImmutableArray<string> Hashes) : RecommendationEvent;
 
-/// <param name="Number">Its number.</param>
 /// <param name="Service">The service; null if it is no member. Then its name is the first line of the text.</param>
 /// <param name="Hash">The hash of the text.</param>
 internal sealed record ListedRecommendation(int Number, OrganisationId? Service, string Hash);
@@ -54,7 +52,6 @@ internal sealed record StoredEntry(
     DateOnly? Again = null
 );
 
-/// <param name="Number">Its number.</param>
 /// <param name="Service">The service; null if it is no member.</param>
 /// <param name="Entries">Its history, oldest first.</param>
 internal sealed record Recommendation(int Number, OrganisationId? Service, ImmutableArray<StoredEntry> Entries)
@@ -74,7 +71,6 @@ internal sealed record Recommendation(int Number, OrganisationId? Service, Immut
 
 /// <summary>What the decisions have to know about the report.</summary>
 /// <param name="Owner">The centre that owns it.</param>
-/// <param name="State">Its state.</param>
 /// <param name="IsMaterial">True if it is marked as material.</param>
 /// <param name="IsPublic">True if everybody may read it.</param>
 /// <param name="Unknown">The named services that are neither centres nor members.</param>
@@ -134,11 +130,8 @@ internal sealed record ReportRecommendations
             ? same
         : TextOf(number, entries.Length, text.Trim());
 
-    /// <param name="by">The caller.</param>
-    /// <param name="report">The report.</param>
     /// <param name="items">All recommendations, in their order.</param>
     /// <param name="texts">Their texts, from <see cref="TextsOf"/>.</param>
-    /// <param name="now">The current time.</param>
     public Decision<RecommendationEvent> Write(
         Caller by,
         ReportFacts report,
@@ -206,13 +199,10 @@ internal sealed record ReportRecommendations
         return removesAnswered ? RecommendationRefusals.AnswerStays : null;
     }
 
-    /// <param name="by">The caller.</param>
-    /// <param name="report">The report.</param>
     /// <param name="number">The number of the recommendation.</param>
     /// <param name="answer">What the service answers.</param>
     /// <param name="hash">The hash of its text.</param>
     /// <param name="erasesEarlier">True to erase earlier answers to it.</param>
-    /// <param name="now">The current time.</param>
     /// <param name="today">The current day in Norway.</param>
     public Decision<RecommendationEvent> Answer(
         Caller by,

@@ -17,7 +17,6 @@ internal sealed record DocumentItems(
     ImmutableDictionary<string, ImmutableArray<string>> Pictures
 )
 {
-    /// <param name="source">The source.</param>
     /// <param name="settings">The settings of the source.</param>
     /// <param name="items">The items, in the order of the document.</param>
     /// <param name="before">The result of the previous poll.</param>

@@ -33,7 +33,6 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
     /// <summary>Adds a picture to each new item that has one.</summary>
     /// <param name="centre">The centre of the source.</param>
     /// <param name="source">The URL of the source.</param>
-    /// <param name="items">The items.</param>
     /// <param name="addresses">The picture URLs of new items, by first key.</param>
     public async Task<ImmutableArray<IncomingItem>> Add(
         OrganisationId centre,

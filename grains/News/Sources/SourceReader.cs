@@ -26,10 +26,8 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         "The server says that the feed is gone (410). If it has moved, change the URL. Send stopped: false to resume the source.";
 
     /// <param name="id">The source.</param>
-    /// <param name="settings">Its settings.</param>
     /// <param name="centre">The name of its centre.</param>
     /// <param name="before">The result of the last poll.</param>
-    /// <param name="now">The current time.</param>
     /// <param name="cancellation">Cancels the poll.</param>
     public async Task<SourceReading> Read(
         SourceId id,
@@ -128,11 +126,9 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
 
     /// <summary>Parses and cleans a response.</summary>
     /// <param name="id">The source.</param>
-    /// <param name="settings">Its settings.</param>
     /// <param name="centre">The name of its centre.</param>
     /// <param name="before">The result of the last poll.</param>
     /// <param name="content">The response.</param>
-    /// <param name="now">The current time.</param>
     /// <param name="isWhole">False if it may contain only the new items.</param>
     public static SourceReading Content(
         SourceId id,

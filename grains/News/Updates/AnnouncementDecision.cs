@@ -8,7 +8,6 @@ namespace NetworkBackend.Updates;
 /// <summary>Decides how an announcement follows its source. Pure. It returns events, and so cannot refuse.</summary>
 /// <param name="wanted">What the source asks for.</param>
 /// <param name="sourceTexts">The texts that the source has written so far. Any other is an edit by staff.</param>
-/// <param name="now">The current time.</param>
 internal sealed class AnnouncementDecision(
     Announcement wanted,
     ImmutableArray<TextHash> sourceTexts,

@@ -49,9 +49,7 @@ internal sealed partial record Update
                 .. Unconfirmed.Where(it => !it.IsRead && Accepted.Contains(it.Centre)).Select(it => it.Centre),
             ];
 
-    /// <param name="who">The caller.</param>
     /// <param name="centre">The invited centre.</param>
-    /// <param name="answer">Its answer.</param>
     /// <param name="read">The number of the text that it answers to; null for the current one.</param>
     /// <param name="comment">The hash of its words for the owner; null for none.</param>
     public Decision<UpdateEvent> Answer(
@@ -157,10 +155,8 @@ internal sealed partial record Update
         : Unread.Contains(centre) || (centre == Owner && HasUnreadRemoval) ? new AnswersRead(centre)
         : Decision.AlreadySo;
 
-    /// <param name="who">The caller.</param>
     /// <param name="centre">The centre that wrote them; null for all.</param>
     /// <param name="hashes">The hashes of all that it ever wrote, without those that are erased already.</param>
-    /// <param name="now">The current time.</param>
     public Decision<UpdateEvent> RedactComments(
         UpdateViewer who,
         OrganisationId? centre,

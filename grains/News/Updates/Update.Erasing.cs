@@ -19,10 +19,8 @@ internal sealed partial record Update
         : Decision.AlreadySo;
 
     /// <summary>The event that follows the deletion of a picture; null if no gallery has anything of it left.</summary>
-    /// <param name="picture">The picture.</param>
     /// <param name="writings">Every content that the update has had.</param>
     /// <param name="reasonHash">The hash of the reason's text.</param>
-    /// <param name="now">The current time.</param>
     public TextsRedacted? RedactionOf(
         PictureId picture,
         IEnumerable<ContentHashes> writings,
@@ -45,7 +43,6 @@ internal sealed partial record Update
     /// <param name="writings">The contents to erase, each with its revision.</param>
     /// <param name="storedPictures">Those of their pictures that can still be erased.</param>
     /// <param name="reasonHash">The hash of the reason's text.</param>
-    /// <param name="now">The current time.</param>
     public IEnumerable<TextsRedacted> RedactionsOf(
         IEnumerable<(int Revision, ContentHashes Said)> writings,
         IEnumerable<PictureId> storedPictures,

@@ -53,10 +53,8 @@ internal sealed partial record Update
         };
     }
 
-    /// <param name="who">The caller.</param>
     /// <param name="into">The update to merge into.</param>
     /// <param name="isOfTheCentre">True if that one is published, and this one's owner publishes or co-publishes it.</param>
-    /// <param name="now">The current time.</param>
     public Decision<UpdateEvent> Merge(UpdateViewer who, UpdateId into, bool isOfTheCentre, DateTimeOffset now) =>
         (ForOwner(who), State) switch
         {

@@ -101,12 +101,10 @@ internal sealed partial record Update
         ?? CheckOriginalDate(hashes, now)
         ?? CheckMembersOnlyHasNetwork(hashes);
 
-    /// <param name="who">The caller.</param>
     /// <param name="change">The requested change.</param>
     /// <param name="hashes">The content after it.</param>
     /// <param name="content">The same with its texts.</param>
     /// <param name="context">Facts from other grains.</param>
-    /// <param name="now">The current time.</param>
     /// <param name="replaced">Files to erase, because only earlier versions have them; null for none.</param>
     public Decision<UpdateEvent> Revise(
         UpdateViewer who,

@@ -123,11 +123,9 @@ internal sealed partial record Update
     [JsonIgnore]
     public Caller SystemEditor => new(Person: null, Owner, Role.Editor, Scopes: [], Key: null);
 
-    /// <param name="who">The caller.</param>
     /// <param name="redaction">The requested redaction.</param>
     /// <param name="texts">All texts that the revision ever had in these languages.</param>
     /// <param name="reasonHash">The hash of the reason's text.</param>
-    /// <param name="now">The current time.</param>
     /// <param name="pictures">The pictures that the revision ever had, except those that a later revision shows.</param>
     /// <param name="origins">The <see cref="OriginHashes"/>, if no text is left that they belong to.</param>
     /// <param name="attached">The files that the revision ever had, except those that a later revision shows.</param>

@@ -183,12 +183,9 @@ internal sealed record UpdateRevised(
 internal sealed record CentresInvited(ImmutableArray<OrganisationId> Centres, bool? AreMembers = null) : UpdateEvent;
 
 /// <summary>A coordinator removed its network for good.</summary>
-/// <param name="Network">The network.</param>
 /// <param name="CommentHash">The hash of the reason; null for an announcement, whose activity has it.</param>
 internal sealed record UpdateNetworkRemoved(NetworkId Network, string? CommentHash) : UpdateEvent;
 
-/// <param name="Centre">The centre.</param>
-/// <param name="Consent">Its consent.</param>
 /// <param name="Writing">The number of the text that it accepted, if that was corrected meanwhile.</param>
 /// <param name="CommentHash">The hash of its words for the owner.</param>
 /// <param name="IsNews">True if the owner has something to read. Earlier releases did not tell the owner.</param>

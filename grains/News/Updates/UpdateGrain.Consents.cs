@@ -78,7 +78,6 @@ internal sealed partial class UpdateGrain
             : update.Select(it => it.Content);
     }
 
-    /// <param name="command">The command.</param>
     /// <param name="centre">The centre that wrote them; null for all.</param>
     /// <param name="cancellation">Stops waiting.</param>
     private async Task<Outcome<UpdateView>> RedactComments(

@@ -44,7 +44,6 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
 
     /// <summary>The content after a change. Omitted fields stay the same.</summary>
     /// <param name="before">The content before it.</param>
-    /// <param name="change">The change.</param>
     /// <param name="attached">The new files and links; null if they stay.</param>
     /// <param name="pictured">The new pictures; null if they stay.</param>
     public static ContentHashes Changed(

@@ -21,7 +21,6 @@ internal sealed record CentreCreated(CentreProfile Profile) : CentreEvent;
 internal sealed record CentreChanged(CentreProfile Profile) : CentreEvent;
 
 /// <summary>The texts of earlier profiles were erased.</summary>
-/// <param name="Hashes">Their hashes.</param>
 /// <param name="Reason">Why. It must not repeat what was erased.</param>
 internal sealed record CentreRedacted(ImmutableArray<string> Hashes, string Reason) : CentreEvent;
 
@@ -97,10 +96,8 @@ internal sealed record Centre
         };
 
     /// <summary>Erases the texts of earlier profiles.</summary>
-    /// <param name="by">The caller.</param>
     /// <param name="id">The centre's id.</param>
     /// <param name="replaced">The hashes of these texts, without those that are erased already.</param>
-    /// <param name="reason">Why.</param>
     public Decision<CentreEvent> Redact(Caller by, OrganisationId id, ImmutableArray<string> replaced, string reason) =>
         Profile is null ? CentreRefusals.NotFound
         : !by.MayEditFor(id) ? CentreRefusals.NotAnEditor

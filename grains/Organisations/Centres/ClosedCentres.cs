@@ -43,7 +43,6 @@ internal static class ClosedCentres
     }
 
     /// <summary>Refuses a decision with which a closed centre would begin or join something. Other refusals, and what is so already, come first.</summary>
-    /// <param name="decision">The decision.</param>
     /// <param name="closed">The closed centres.</param>
     /// <param name="joining">The organisations that begin or join something with an event.</param>
     public static Decision<TEvent> UnlessClosed<TEvent>(

@@ -127,7 +127,6 @@ internal sealed record ApiKey
     /// <param name="presented">The whole key of the link.</param>
     /// <param name="session">The id of the session's key.</param>
     /// <param name="personsRole">The person's current role; null if the link belongs to no person.</param>
-    /// <param name="now">The current time.</param>
     public Decision<KeyEvent> SignIn(string presented, KeyId session, Role? personsRole, DateTimeOffset now) =>
         Request?.Purpose != KeyPurpose.SignInLink || !Matches(presented) || personsRole == Role.None || !Holds(now)
             ? KeyRefusals.LinkEnded
@@ -236,7 +235,6 @@ internal sealed record ApiKey
 }
 
 /// <summary>Facts from other grains that issuing a key needs.</summary>
-/// <param name="OrganisationExists">The organisation exists.</param>
 /// <param name="PersonsRole">The person's role in the organisation.</param>
 /// <param name="PersonExists">For an operator's key: the person is registered and was not erased.</param>
 internal sealed record KeyContext(bool OrganisationExists, Role PersonsRole, bool PersonExists = false);

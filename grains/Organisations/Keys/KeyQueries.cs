@@ -156,7 +156,6 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
 
     /// <summary>True while a key that was not revoked is valid.</summary>
     /// <param name="row">With the columns <c>request</c> and <c>retires</c>.</param>
-    /// <param name="now">The current time.</param>
     public static bool Holds(IRow row, DateTimeOffset now) =>
         !(row.TimeOrNull("retires") <= now) && !(JournalJson.Read<KeyRequest>(row.Text("request")).Expires <= now);
 

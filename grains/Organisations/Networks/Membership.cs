@@ -25,9 +25,7 @@ internal sealed record MemberLeft(DateOnly Until) : MembershipEvent;
 internal sealed record MembershipRoleChanged(string Role) : MembershipEvent;
 
 /// <summary>Facts that a membership needs for a decision: the state of the network and the organisation, and the caller's permissions.</summary>
-/// <param name="NetworkExists">The network exists.</param>
 /// <param name="IsClosed">The network's last day has passed.</param>
-/// <param name="OrganisationExists">The organisation exists.</param>
 /// <param name="ForNetwork">The caller may act for the network: a leader of one of its coordinators, or an operator.</param>
 /// <param name="ForMember">The caller may act for the organisation.</param>
 /// <param name="IsOperator">The caller is an operator, who may import past memberships.</param>

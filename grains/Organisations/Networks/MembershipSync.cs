@@ -16,7 +16,6 @@ internal sealed record SyncBegun(int Entries) : SyncEvent;
 internal sealed record SyncFinished(ImmutableArray<SyncedMember> Results) : SyncEvent;
 
 /// <summary>Facts that a synchronisation needs for a decision.</summary>
-/// <param name="NetworkExists">The network exists.</param>
 /// <param name="IsClosed">The network's last day has passed.</param>
 /// <param name="ForNetwork">The caller may act for the network: a leader of one of its coordinators, or an operator.</param>
 /// <param name="IsOperator">The caller is an operator.</param>

@@ -15,7 +15,6 @@ namespace NetworkBackend.Networks;
 [JsonDerivedType(typeof(NetworkRedacted), "network.redacted")]
 internal abstract record NetworkEvent;
 
-/// <param name="Profile">Its profile.</param>
 /// <param name="Founder">The organisation that becomes its coordinator; null if an operator created it.</param>
 internal sealed record NetworkCreated(NetworkProfile Profile, OrganisationId? Founder = null) : NetworkEvent;
 

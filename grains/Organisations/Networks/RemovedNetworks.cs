@@ -7,7 +7,6 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Networks;
 
 /// <summary>A network that an item can never name again.</summary>
-/// <param name="Network">The network.</param>
 /// <param name="ReasonHash">The hash of the coordinator's reason; null once the owner has read it.</param>
 internal sealed record RemovedNetwork(NetworkId Network, string? ReasonHash);
 

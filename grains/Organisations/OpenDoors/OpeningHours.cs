@@ -38,10 +38,7 @@ internal sealed record OpeningHours
     public long CentreVersion { get; init; }
 
     /// <summary>Replaces the hours. Changing them is not checking them: the date stays, unless a newer one is given.</summary>
-    /// <param name="by">The caller.</param>
-    /// <param name="centre">The centre.</param>
     /// <param name="hours">The hours. Their telephone number and address are not stored here.</param>
-    /// <param name="today">The current day.</param>
     /// <param name="contact">What they have changed in the centre's profile; null for nothing.</param>
     public Decision<HoursEvent> Put(
         Caller by,

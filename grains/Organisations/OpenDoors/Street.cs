@@ -10,7 +10,6 @@ namespace NetworkBackend.OpenDoors;
 
 /// <summary>A centre with what it says about its door.</summary>
 /// <param name="Id">The centre.</param>
-/// <param name="Profile">Its profile.</param>
 /// <param name="Hours">Its opening hours; null if nobody has written them.</param>
 internal sealed record House(OrganisationId Id, CentreProfile Profile, CentreHours? Hours)
 {

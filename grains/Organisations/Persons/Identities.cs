@@ -35,9 +35,6 @@ internal sealed class Identities(IReadModel readModel, IEventStore store, ISeali
         ).FirstOrDefault();
 
     /// <summary>Links an identity to a person. Fails if it is linked already.</summary>
-    /// <param name="identity">The identity.</param>
-    /// <param name="person">The person.</param>
-    /// <param name="issuer">Its issuer.</param>
     /// <param name="organisation">The only organisation for which it counts; null for all.</param>
     public Statement Link(string identity, PersonId person, string issuer, OrganisationId? organisation) =>
         Statement.Of(

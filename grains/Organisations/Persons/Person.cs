@@ -79,7 +79,6 @@ internal sealed record Person
     /// True for operators, and for a credential of the person if all their roles are in its organisation. Leaders can make such credentials for their staff, so
     /// one must never count as the person anywhere else.
     /// </summary>
-    /// <param name="by">The caller.</param>
     /// <param name="id">The person's id.</param>
     /// <param name="operates">The person has an operator's key.</param>
     public bool IsOwn(Caller by, PersonId id, bool operates) =>
@@ -146,9 +145,6 @@ internal sealed record Person
     /// Gives the person a role, or another one. Leaders do this for people whom their organisation registered and who act nowhere else. They can make keys for
     /// their staff, so otherwise they could act as somebody else's colleague. A lower role is always possible.
     /// </summary>
-    /// <param name="by">The caller.</param>
-    /// <param name="organisation">The organisation.</param>
-    /// <param name="role">The role.</param>
     /// <param name="facts">What the person does not know.</param>
     public Decision<PersonEvent> Grant(Caller by, OrganisationId organisation, Role role, GrantContext facts) =>
         IsRegistered switch
@@ -178,12 +174,9 @@ internal sealed record Person
     /// an operator does it: a leader of one could have made the key. An issuer may use another <c>sub</c> at each site (pairwise), so a person can link several
     /// of its identities. A key links one, so that nobody can use an invitation again. Linking an identity again lets it count where it did not.
     /// </summary>
-    /// <param name="by">The caller.</param>
     /// <param name="id">The person's id.</param>
-    /// <param name="issuer">The issuer.</param>
     /// <param name="linked">To whom the identity is linked already; null for nobody.</param>
     /// <param name="operates">The person has an operator's key.</param>
-    /// <param name="now">The current time.</param>
     public Decision<PersonEvent> LinkIdentity(
         Caller by,
         PersonId id,
@@ -325,7 +318,6 @@ internal sealed record Person
 }
 
 /// <summary>Facts from other grains that giving a role needs.</summary>
-/// <param name="OrganisationExists">The organisation exists.</param>
 /// <param name="Operates">The person has an operator's key.</param>
 internal sealed record GrantContext(bool OrganisationExists, bool Operates = false);
 

@@ -4,7 +4,6 @@ using NetworkBackend.Members;
 namespace NetworkBackend.Persons;
 
 /// <summary>A confirmed sign-in address. Its text is outside the event log, in <see cref="SignInAddressRows"/>.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Organisation">The only organisation for which it counts.</param>
 /// <param name="Session">The session that confirmed it.</param>
 internal sealed record SignInAddress(SignInAddressId Id, OrganisationId Organisation, KeyId Session)

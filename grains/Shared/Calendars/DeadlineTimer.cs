@@ -6,10 +6,8 @@ namespace NetworkBackend.Shared.Calendars;
 internal static class DeadlineTimer
 {
     /// <summary>Replaces the previous timer; null if nothing is due soon.</summary>
-    /// <param name="grain">The grain.</param>
     /// <param name="before">The previous timer.</param>
     /// <param name="due">The next deadline; null for none.</param>
-    /// <param name="clock">The clock.</param>
     public static IGrainTimer? Renewed<TGrain>(
         TGrain grain,
         IGrainTimer? before,

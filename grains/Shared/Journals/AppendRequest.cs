@@ -4,7 +4,6 @@ using NetworkBackend.Callers;
 namespace NetworkBackend.Shared.Journals;
 
 /// <summary>What to append.</summary>
-/// <param name="Stream">The stream.</param>
 /// <param name="Expected">The version that it must have, also without events; the events get the versions after it. <see cref="AnyVersion"/> for a stream of
 /// shared events.</param>
 /// <param name="Events">The events; empty to remember only the command.</param>

@@ -12,7 +12,6 @@ namespace NetworkBackend.Shared.Journals;
 internal static class FailurePoint
 {
     /// <summary>Marks a place in the code.</summary>
-    /// <param name="name">Its name.</param>
     /// <param name="isMeant">False for a visit that should not count.</param>
     [Conditional("FAILURE_POINTS")]
     public static void Reach(string name, bool isMeant = true)

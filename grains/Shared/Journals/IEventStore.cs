@@ -45,7 +45,6 @@ internal interface IEventStore
 internal sealed record OutboxMessage(long Version, string Message);
 
 /// <summary>A command that was carried out.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Stream">The stream that it was carried out on.</param>
 /// <param name="Fingerprint">A digest of the request.</param>
 /// <param name="Version">The stream's version after it.</param>

@@ -18,7 +18,6 @@ internal sealed class SealedSecrets(ISealingKey key) : ISingleton
     private const int TagSize = 16;
 
     /// <summary>Encrypts a secret for storage.</summary>
-    /// <param name="secret">The secret.</param>
     /// <param name="purpose">Only the same purpose can decrypt it.</param>
     public string Seal(string secret, string purpose)
     {

@@ -9,7 +9,6 @@ namespace NetworkBackend.Shared.Removals;
 
 /// <summary>What a field says. Several texts can have the same field.</summary>
 /// <param name="Field">Its path, and after a comma the language or date that tells it from others of that path.</param>
-/// <param name="Text">The text.</param>
 internal sealed partial record FieldText(string Field, string Text)
 {
     public const string Title = "title";

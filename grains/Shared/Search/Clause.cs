@@ -35,7 +35,6 @@ internal interface ISearchIndex
     /// <param name="range">The part of the index to search.</param>
     /// <param name="limit">The maximum number of rows.</param>
     /// <param name="view">Converts a row to the result type.</param>
-    /// <param name="cancellation">Cancels the query.</param>
     Task<ImmutableArray<T>> Find<T>(
         Clause match,
         SearchRange range,

@@ -156,7 +156,6 @@ internal sealed record SearchDocument
 /// <summary>A text of a resource. Texts stored beside the journal are referenced by hash, others are included.</summary>
 /// <param name="Language">The language; null if unknown.</param>
 /// <param name="Hash">The hash of the stored text; null if the text is included.</param>
-/// <param name="Title">The title.</param>
 /// <param name="Text">The rest of the text, as plain text.</param>
 internal sealed record SearchDocumentText(string? Language, string? Hash, string? Title, string? Text);
 

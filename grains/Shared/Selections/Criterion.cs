@@ -57,7 +57,6 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
             _ => false,
         };
 
-    /// <param name="activity">The activity.</param>
     /// <param name="centres">The centres that organise it.</param>
     public bool IsMetBy(ActivityView activity, IEnumerable<OrganisationId> centres) =>
         Kind switch

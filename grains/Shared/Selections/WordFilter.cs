@@ -9,7 +9,6 @@ namespace NetworkBackend.Selections;
 /// <summary>Finds the items of one kind with the words of a selection, by the rules of the search. It checks no permission.</summary>
 /// <param name="index">The index of the search.</param>
 /// <param name="kind">The kind of items.</param>
-/// <param name="words">The words.</param>
 internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string words)
 {
     private const int FirstBatch = 200;

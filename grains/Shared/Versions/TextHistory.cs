@@ -9,12 +9,10 @@ namespace NetworkBackend.Versions;
 internal sealed class TextHistory(IReadModel readModel, IEventStore store)
 {
     /// <summary>The versions before a number, newest first. Without erased texts.</summary>
-    /// <param name="stream">The stream.</param>
     /// <param name="types">The types of the events that have texts.</param>
     /// <param name="textsOf">The hashes in the payload of an event of a type.</param>
     /// <param name="before">The number.</param>
     /// <param name="limit">The maximum number of versions.</param>
-    /// <param name="cancellation">Cancels the query.</param>
     public async Task<ImmutableArray<TextVersion>> Before(
         string stream,
         string[] types,

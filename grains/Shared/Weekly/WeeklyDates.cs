@@ -57,8 +57,6 @@ internal static class WeeklyDates
     }
 
     /// <summary>Whether a time is on a day.</summary>
-    /// <param name="time">The time.</param>
-    /// <param name="day">The day.</param>
     /// <param name="from">The day from whose week on every second week counts.</param>
     public static bool Falls(this WeeklyTime time, DateOnly day, DateOnly? from) =>
         time.Days.Contains(day.DayOfWeek)

@@ -35,7 +35,6 @@ internal static partial class SentenceSplitter
         StringComparer.OrdinalIgnoreCase
     );
 
-    /// <param name="text">The text.</param>
     /// <param name="endsWithLine">True if no sentence goes on in the next line, as in a form's list.</param>
     public static List<Segment> Split(string text, bool endsWithLine = false)
     {

@@ -40,7 +40,6 @@ internal static class PersonalDataCheck
     }
 
     /// <summary>The passages in the text's order, each with its canonical form, which is equal for equal passages.</summary>
-    /// <param name="text">The text.</param>
     /// <param name="isNews">True for texts that announce activities: what these are about is nobody's health.</param>
     public static IEnumerable<(PossibleFinding Passage, string What)> Passages(string text, bool isNews = false) =>
         Suspicions(text, isNews).OrderBy(it => it.From).Select(it => (it, What(text, it)));

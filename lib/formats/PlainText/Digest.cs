@@ -7,7 +7,6 @@ namespace NetworkBackend.Shared.Texts;
 internal static class Digest
 {
     /// <summary>SHA-256 of a text in UTF-8, in lower-case hexadecimal.</summary>
-    /// <param name="text">The text.</param>
     /// <param name="length">The number of digits, from the beginning.</param>
     public static string Of(string text, int length = 64) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..length];

@@ -15,7 +15,6 @@ internal sealed class ListNumbers
     private readonly Dictionary<(IElement List, IElement? Parent), Numbering> _numberings = [];
 
     /// <summary>The numbering of one list.</summary>
-    /// <param name="list">The list.</param>
     /// <param name="parent">The item above, in a list with several levels. The items below each are counted apart.</param>
     /// <param name="prefix">The beginning of each of its lines.</param>
     public Numbering Of(IElement list, IElement? parent, string prefix) =>

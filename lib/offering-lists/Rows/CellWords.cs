@@ -122,7 +122,6 @@ internal static partial class CellWords
     public static string? PriceIn(string text) => Money().Match(text) is { Success: true } found ? found.Value : null;
 
     /// <summary>The words of a text that may be a town. Somebody's surname, and where a trip goes, are none.</summary>
-    /// <param name="text">The text.</param>
     /// <param name="hasFirst">False to leave out the first word, which has a capital whatever it is: "Ski og kaffe".</param>
     public static IEnumerable<string> NamesIn(string text, bool hasFirst) =>
         Name().Matches(text).Where(it => hasFirst || it.Index > 0).Take(MostNames).Select(it => it.Value);

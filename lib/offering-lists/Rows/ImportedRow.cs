@@ -24,12 +24,10 @@ public enum ImportedState
 /// <param name="When">Days and times in words.</param>
 /// <param name="Place">The house, the room or the address.</param>
 /// <param name="Town">The town or municipality.</param>
-/// <param name="Price">The price.</param>
 /// <param name="Kind">What kind of offering it is.</param>
 public sealed record RowFields(string Title, string When, string Place, string Town, string Price, OfferingKind Kind);
 
 /// <summary>A row of a list, as the desk shows it.</summary>
-/// <param name="Number">Its number.</param>
 /// <param name="Name">What people call it, e.g. <c>5</c>.</param>
 /// <param name="Source">The row as it was written.</param>
 /// <param name="Fields">Its cells, corrected if somebody did.</param>

@@ -26,7 +26,6 @@ internal sealed record RowPlace(
 );
 
 /// <summary>Says where rows take place. Only what is in the centre's own house gets the centre's address.</summary>
-/// <param name="centre">The centre.</param>
 /// <param name="towns">The answers of the register for the texts that had to be looked up.</param>
 internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictionary<string, KnownTown> towns)
 {

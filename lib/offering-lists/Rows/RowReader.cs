@@ -9,7 +9,6 @@ namespace NetworkBackend.Lists.Rows;
 /// <summary>Makes offerings of the rows of a list.</summary>
 /// <param name="table">The list.</param>
 /// <param name="language">The language that the centre writes in.</param>
-/// <param name="today">The current day.</param>
 /// <param name="access">How people come, if the row does not say it.</param>
 internal sealed class RowReader(ListedTable table, string language, DateOnly today, OfferingAccess access)
 {
@@ -35,7 +34,6 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
         RowPlaces.ToLookUp(fields.Place, Joined(row, ListColumn.Address), fields.Town, NamesAround(row, fields));
 
     /// <summary>Reads a row.</summary>
-    /// <param name="row">The row.</param>
     /// <param name="fields">Its cells, with what somebody has corrected.</param>
     /// <param name="places">Says where it is.</param>
     public ImportedRow Read(ListedRow row, RowFields fields, RowPlaces places)

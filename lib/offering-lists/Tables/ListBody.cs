@@ -22,7 +22,6 @@ internal sealed class ListBody
     private string? section;
 
     /// <summary>Begins a list.</summary>
-    /// <param name="headings">Its headings.</param>
     /// <param name="topRow">The upper row of them, if they stand in two.</param>
     public ListBody(ImmutableArray<string> headings, ImmutableArray<string> topRow)
     {

@@ -17,7 +17,6 @@ internal static partial class ClockWords
         Morning = 9;
 
     /// <summary>Reads the times at a position of a text in lower case. The length is 0 if there are none.</summary>
-    /// <param name="text">The text.</param>
     /// <param name="at">The position.</param>
     /// <param name="isLate">True if the text says afternoon or evening.</param>
     public static (int Length, TimeOfDay? Time, RowQuestion? Question) At(string text, int at, bool isLate)

@@ -17,7 +17,6 @@ internal sealed partial record WhenInWords(WeeklyTimes Times, RowQuestion? Quest
 
     /// <summary>Reads days and times.</summary>
     /// <param name="text">For example "annenhver tirsdag kl. 18–20 fra 12.1.2027".</param>
-    /// <param name="today">The current day.</param>
     public static WhenInWords Read(string text, DateOnly today) =>
         text.Length > Longest ? Ask(Unclear.WhichTimes)
         : OnRequest().IsMatch(text) ? new(WeeklyTimes.None)

@@ -6,7 +6,6 @@ namespace NetworkBackend.Lists.Times;
 
 /// <summary>Reads a text about days and times from left to right. Every word has to be understood, or it asks.</summary>
 /// <param name="text">The text, in lower case and with single blanks.</param>
-/// <param name="today">The current day.</param>
 internal sealed partial class WhenReader(string text, DateOnly today)
 {
     /// <summary>Words that change nothing.</summary>

@@ -28,7 +28,6 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
     /// <summary>An item that cannot be written, with its result or error.</summary>
     /// <param name="Item">Its index; null if it is unknown, and then there is neither result nor error.</param>
     /// <param name="Result">Its result, unless it is an error.</param>
-    /// <param name="Error">Its error.</param>
     internal sealed record FailedItem(int? Item, AppendResult? Result, Exception? Error)
     {
         /// <summary>True if its command may have been recorded before. <see cref="FirstOrStale"/> has its result.</summary>

@@ -15,7 +15,6 @@ internal enum Expectation
 /// <summary>One statement of a batch.</summary>
 /// <param name="Item">The index of its item; null if it belongs to several.</param>
 /// <param name="Expectation">What it means if the statement affects too few rows.</param>
-/// <param name="Statement">The statement.</param>
 /// <param name="Rows">The number of rows that it must affect.</param>
 internal sealed record BatchStatement(int? Item, Expectation Expectation, Statement Statement, int Rows = 1)
 {

@@ -132,7 +132,6 @@ internal sealed class CommitQueue : IAsyncDisposable
     /// Writes items together. If one of them fails, writes those before it, it alone, and those after it. If the failing one is unknown, writes each half
     /// on its own.
     /// </summary>
-    /// <param name="items">The items.</param>
     /// <param name="mayGrow">True if items that arrive while it waits for the lock are added. False for a part of a batch, whose rest comes first.</param>
     private async Task WriteTogether(List<WriteItem> items, bool mayGrow = false)
     {

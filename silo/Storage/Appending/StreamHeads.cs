@@ -57,8 +57,6 @@ internal sealed class StreamHeads(int capacity)
 }
 
 /// <summary>An event that the next append to a stream can follow.</summary>
-/// <param name="Stream">The stream.</param>
-/// <param name="Version">Its version.</param>
 /// <param name="Position">The event's position.</param>
 /// <param name="Hash">The event's hash.</param>
 /// <param name="Append">The append that wrote it.</param>

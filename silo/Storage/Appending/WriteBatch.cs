@@ -7,7 +7,6 @@ namespace NetworkBackend.Silo.Storage.Appending;
 /// <param name="Item">The index of its item.</param>
 /// <param name="Position">Its position in the event log.</param>
 /// <param name="It">The event.</param>
-/// <param name="Hash">Its hash.</param>
 /// <param name="Previous">The hash of the event before it in its stream.</param>
 /// <param name="Follows">True if the same batch inserts the event before it.</param>
 internal sealed record EventRow(int Item, long Position, HashedEvent It, byte[] Hash, byte[] Previous, bool Follows);

@@ -5,7 +5,6 @@ using System.Text;
 namespace NetworkBackend.Silo.Storage.Chain;
 
 /// <summary>Proves the state of the event log at a position.</summary>
-/// <param name="Position">The position.</param>
 /// <param name="Digest">A keyed digest over the previous anchor and the hashes of all events since.</param>
 /// <param name="IsFirst">True if it has no previous anchor: the very first one, and the first after a restore.</param>
 internal sealed record Anchor(long Position, string Digest, bool IsFirst)

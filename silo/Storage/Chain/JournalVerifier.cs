@@ -193,7 +193,6 @@ internal sealed partial class JournalVerifier(
     private static partial Regex Hash();
 
     /// <summary>Where a verification continues.</summary>
-    /// <param name="Part">The part.</param>
     /// <param name="Number">The version, for hash chains; otherwise the position.</param>
     /// <param name="Name">The stream, for hash chains; the last text, for texts.</param>
     private sealed record VerificationCursor(Part Part, long Number, string Name)

@@ -48,7 +48,6 @@ internal interface IDatabase : IAsyncDisposable
     /// <summary>
     /// Runs work in one transaction, which is rolled back unless the work commits it. The work may await calls of its session only.
     /// </summary>
-    /// <param name="work">The work.</param>
     /// <param name="hasNoTimeLimit">True for rare long work, which has no time limit for statements.</param>
     /// <exception cref="StorageException">The database is unavailable.</exception>
     Task<T> Write<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit = false);

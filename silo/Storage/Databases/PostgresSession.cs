@@ -7,7 +7,6 @@ using Npgsql;
 namespace NetworkBackend.Silo.Storage.Databases;
 
 /// <param name="connection">The connection, used by this session only.</param>
-/// <param name="transaction">The transaction.</param>
 /// <param name="hasNoTimeLimit">True for statements without a time limit.</param>
 /// <param name="held">The lock of this process, if it has one.</param>
 internal sealed class PostgresSession(

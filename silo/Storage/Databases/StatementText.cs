@@ -68,8 +68,6 @@ internal sealed partial class StatementText
 }
 
 /// <summary>The rows of an update or delete, selected by the value of a column.</summary>
-/// <param name="Table">The table.</param>
-/// <param name="Column">The column.</param>
 /// <param name="Value">The index of the value in the statement.</param>
 internal sealed record ChangedRows(string Table, string Column, int Value)
 {
@@ -85,8 +83,6 @@ internal sealed record ChangedRows(string Table, string Column, int Value)
 }
 
 /// <summary>The row of an insert or upsert.</summary>
-/// <param name="Table">The table.</param>
-/// <param name="Columns">Its columns.</param>
 /// <param name="Values">The value of each column: the index of a value in the statement, or a literal.</param>
 /// <param name="Key">The indexes of the columns in <c>ON CONFLICT</c>; empty without it.</param>
 /// <param name="Replaces">True for an upsert.</param>

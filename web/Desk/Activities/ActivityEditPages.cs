@@ -19,7 +19,6 @@ namespace NetworkBackend.Web.Desk.Activities;
 
 /// <summary>The model of an activity's edit form.</summary>
 /// <param name="Activity">The stored activity; null for a new one.</param>
-/// <param name="Form">Its form.</param>
 /// <param name="Elsewhere">The caller's other centres, where the same activity can take place again.</param>
 /// <param name="IsCourse">True if the caller has said that a new activity takes place several times.</param>
 public sealed record ActivityFormModel(

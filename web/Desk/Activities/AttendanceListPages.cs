@@ -14,7 +14,6 @@ using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 namespace NetworkBackend.Web.Desk.Activities;
 
 /// <summary>The model of an activity's attendance list.</summary>
-/// <param name="Activity">The activity.</param>
 /// <param name="Seated">Participants with a seat or recorded attendance, by name.</param>
 /// <param name="Waiting">The waiting list, in order.</param>
 /// <param name="SignedOff">Those who do not come after all, as long as anything about them is stored.</param>

@@ -8,7 +8,6 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Activities;
 
 /// <summary>A day of a course in local time, as its inputs have it.</summary>
-/// <param name="Date">Its date.</param>
 /// <param name="From">The start, counted from midnight.</param>
 /// <param name="To">The end, counted from the same midnight.</param>
 internal sealed record TypedDay(DateOnly Date, TimeSpan From, TimeSpan To)

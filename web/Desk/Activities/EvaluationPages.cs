@@ -9,12 +9,10 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Activities;
 
 /// <summary>A paper slip with a one-time evaluation code.</summary>
-/// <param name="Code">The code.</param>
 /// <param name="QrCode">A QR code with the link to the evaluation, as SVG.</param>
 public sealed record EvaluationSlip(string Code, string QrCode);
 
 /// <summary>The model of an activity's evaluation, for organisers.</summary>
-/// <param name="Activity">The activity.</param>
 /// <param name="Evaluation">The evaluation; null before it is set up.</param>
 /// <param name="Results">The results, after it has closed.</param>
 /// <param name="Slips">Newly created slips.</param>
@@ -26,7 +24,6 @@ public sealed record EvaluationModel(
 );
 
 /// <summary>The model of the evaluation form.</summary>
-/// <param name="Activity">The activity.</param>
 /// <param name="Evaluation">The evaluation, if there is one.</param>
 /// <param name="Code">The one-time code from a slip.</param>
 /// <param name="Link">The code of the participant's private link, if they came from there.</param>

@@ -14,7 +14,6 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Activities;
 
 /// <summary>The model of the edit form for minutes and group work.</summary>
-/// <param name="Activity">The activity.</param>
 /// <param name="Part">The id of the text.</param>
 /// <param name="Text">The stored text; null for a new one.</param>
 /// <param name="Parts">All questions and tables.</param>

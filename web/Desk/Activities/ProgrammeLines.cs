@@ -50,7 +50,6 @@ internal static class ProgrammeLines
     /// <summary>
     /// Parses the programme. Sessions keep the room, track and speakers that their lines do not show.
     /// </summary>
-    /// <param name="text">The text.</param>
     /// <param name="before">The stored activity; null for a new one.</param>
     /// <param name="starts">The start of the activity.</param>
     /// <param name="ends">Its end.</param>

@@ -9,7 +9,6 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Activities;
 
 /// <summary>Shows and reads when an activity is.</summary>
-/// <param name="request">The request.</param>
 /// <param name="activity">The stored activity; null for a new one.</param>
 internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity)
 {

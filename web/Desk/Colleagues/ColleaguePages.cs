@@ -21,7 +21,6 @@ public sealed record SignInLinkModel(string Name, string Address);
 public sealed record ColleaguesModel(ImmutableArray<StaffView> Staff, ImmutableArray<SignInAddressView> Addresses);
 
 /// <summary>The model of the page that asks before a colleague is removed.</summary>
-/// <param name="Colleague">The colleague.</param>
 /// <param name="All">All staff, whose sign-in addresses a leader may have set.</param>
 public sealed record RemoveColleagueModel(StaffView Colleague, ColleaguesModel All);
 

@@ -57,7 +57,6 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
 
     /// <summary>Receives a file and stores it. Returns the field that the form has instead.</summary>
     /// <param name="by">The caller, an editor of the organisation.</param>
-    /// <param name="organisation">The organisation.</param>
     /// <param name="sent">The file.</param>
     /// <param name="time">Shared by the files of the form.</param>
     /// <param name="cancellation">Stops receiving.</param>
@@ -114,7 +113,6 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     /// <param name="now">The files that are public already.</param>
     /// <param name="chosen">The files after the form.</param>
     /// <param name="desk">The start page of the organisation's desk.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     public async Task<PublicForm> In(
         PublicForm form,
         ImmutableArray<AttachedFile> now,

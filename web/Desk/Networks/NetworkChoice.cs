@@ -27,7 +27,6 @@ public sealed record NetworkChoice(
 
     public static NetworkChoice None { get; } = new(Options: [], Suggested: null, National: null, InNational: []);
 
-    /// <param name="request">The request.</param>
     /// <param name="owner">The item's owner.</param>
     /// <param name="stored">The item's networks; null for a new item.</param>
     /// <param name="cancellation">Stops waiting.</param>

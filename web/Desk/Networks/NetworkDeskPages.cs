@@ -17,7 +17,6 @@ using NetworkBackend.Web.Networks;
 namespace NetworkBackend.Web.Desk.Networks;
 
 /// <summary>The model of a network's page at the desk.</summary>
-/// <param name="Network">The network.</param>
 /// <param name="Memberships">Its memberships in every state.</param>
 /// <param name="MayPost">True if the organisation may begin an item in it: after the last day, only news.</param>
 /// <param name="News">A page of its updates, with those for members if the caller may read them.</param>

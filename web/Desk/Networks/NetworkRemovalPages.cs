@@ -12,9 +12,7 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Networks;
 
 /// <summary>An item that a coordinator is about to remove from its network.</summary>
-/// <param name="Network">The network.</param>
 /// <param name="Id">The item's id.</param>
-/// <param name="Title">Its title.</param>
 /// <param name="Consequence">What happens to it, in words.</param>
 /// <param name="Remove">The command of its grain.</param>
 public sealed record RemovableItem(

@@ -242,7 +242,6 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
     /// <summary>What the form says. Dates that differ stay as they are.</summary>
     /// <param name="request">The form, merged with what others have saved.</param>
     /// <param name="isDraft">True if the times may still be missing.</param>
-    /// <param name="today">The current day.</param>
     internal (OfferingFacts? Facts, string? Error) Read(DeskRequest request, bool isDraft, DateOnly today)
     {
         var typed = Form.Bind(request);

@@ -9,7 +9,6 @@ namespace NetworkBackend.Web.Desk.PersonalData;
 /// <summary>The question whether the marked passages may become public.</summary>
 /// <param name="To">The path that the form is sent to.</param>
 /// <param name="Fields">All fields of the form that was sent, so that nothing has to be typed again.</param>
-/// <param name="Passages">The passages.</param>
 /// <param name="Findings">The ids of the findings. A text with others is asked about again.</param>
 public sealed record PersonalDataQuestion(
     string To,

@@ -40,10 +40,8 @@ public sealed class GalleryForm
     internal static Field Credit(DeskWords words, UpdatePicture picture) =>
         Field.For(UpdatePictureFields.Credit, words.Credit, $"foto-{picture.Id}", picture.Credit);
 
-    /// <param name="request">The request.</param>
     /// <param name="key">What the form's unsaved text is stored under.</param>
     /// <param name="stored">The update's pictures.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     internal static async Task<GalleryForm> Load(
         DeskRequest request,
         string key,

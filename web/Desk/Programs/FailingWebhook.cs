@@ -6,7 +6,6 @@ using NetworkBackend.Webhooks;
 namespace NetworkBackend.Web.Desk.Programs;
 
 /// <summary>A webhook whose last attempt failed, or that the server has disabled.</summary>
-/// <param name="Webhook">The webhook.</param>
 /// <param name="Last">Its last attempt; null if the recent log has none.</param>
 public sealed record FailingWebhook(WebhookView Webhook, DeliveryView? Last)
 {

@@ -9,7 +9,6 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Requests;
 
 /// <summary>The model of the page with everything about somebody.</summary>
-/// <param name="Name">The name.</param>
 /// <param name="Subject">The ids to erase.</param>
 /// <param name="Data">What is stored.</param>
 public sealed record StoredDataModel(string Name, DataSubject Subject, StoredData Data);

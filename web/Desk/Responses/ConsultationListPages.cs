@@ -39,7 +39,6 @@ public sealed record ConsultationListModel(
 
 /// <summary>The model of a consultation's edit form.</summary>
 /// <param name="Hearing">The stored consultation; null for a new one.</param>
-/// <param name="Form">Its form.</param>
 /// <param name="Same">Registered consultations that may be the same one.</param>
 public sealed record ConsultationFormModel(
     ConsultationView? Hearing,

@@ -14,7 +14,6 @@ namespace NetworkBackend.Web.Desk.Responses;
 
 /// <summary>The model of a section's page.</summary>
 /// <param name="Hearing">The consultation.</param>
-/// <param name="Response">The response.</param>
 /// <param name="Number">The section's number.</param>
 /// <param name="Section">The stored section; null for a new one.</param>
 public sealed record SectionModel(ConsultationView Hearing, ResponseView Response, int Number, SectionView? Section)

@@ -19,7 +19,6 @@ public enum CentreGap
 }
 
 /// <summary>How far a centre has come, as operators see it.</summary>
-/// <param name="Centre">The centre.</param>
 /// <param name="Leaders">The names of its leaders.</param>
 /// <param name="Gaps">What it still lacks.</param>
 /// <param name="FailingSources">The number of its sources that do not work.</param>

@@ -11,7 +11,6 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Setup;
 
 /// <summary>The model of the operators' page about a network.</summary>
-/// <param name="Network">The network.</param>
 /// <param name="Members">Its current members.</param>
 public sealed record NetworkSetup(NetworkView Network, ImmutableArray<MembershipView> Members);
 

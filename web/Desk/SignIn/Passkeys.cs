@@ -67,9 +67,7 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
     }
 
     /// <summary>Starts a sign-in with a passkey.</summary>
-    /// <param name="request">The request.</param>
     /// <param name="allowed">The passkeys to choose from; empty for any that the device has for this site.</param>
-    /// <param name="cancellation">Cancels the call.</param>
     public async Task<PasskeyChallenge> Ask(
         DeskRequest request,
         ImmutableArray<UserPasskeyInfo> allowed,

@@ -8,7 +8,6 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.SignUps;
 
 /// <summary>The model of the page for a lost private link.</summary>
-/// <param name="Activity">The activity.</param>
 /// <param name="HasMail">False if the installation sends no e-mail.</param>
 /// <param name="HasEnded">True if the visitor came with a link that does not work.</param>
 /// <param name="IsSent">True after the form.</param>

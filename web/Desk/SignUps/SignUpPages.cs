@@ -12,13 +12,10 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.SignUps;
 
 /// <summary>The model of the form for signing up.</summary>
-/// <param name="Activity">The activity.</param>
 /// <param name="Days">What the agenda says of its days.</param>
 public sealed record SignUpModel(ActivityView Activity, ImmutableArray<Occurrence> Days);
 
 /// <summary>The model of a participant's own page.</summary>
-/// <param name="Activity">The activity.</param>
-/// <param name="Registration">The registration.</param>
 /// <param name="Code">The code of their private link.</param>
 /// <param name="HasOpenEvaluation">True while the evaluation is open.</param>
 /// <param name="HasMinutes">True if there are minutes that they may read.</param>
@@ -52,8 +49,6 @@ public sealed record OwnRegistrationModel(
 }
 
 /// <summary>The model of the minutes page for a participant.</summary>
-/// <param name="Activity">The activity.</param>
-/// <param name="Minutes">The minutes.</param>
 /// <param name="Code">The code of their private link.</param>
 public sealed record MinutesModel(ActivityView Activity, MinutesView Minutes, string Code);
 

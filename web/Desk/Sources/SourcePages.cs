@@ -10,7 +10,6 @@ using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 namespace NetworkBackend.Web.Desk.Sources;
 
 /// <summary>A source with its status.</summary>
-/// <param name="Source">The source.</param>
 /// <param name="Health">The polling status.</param>
 /// <param name="Last">The latest updates imported from it.</param>
 public sealed record ShownSource(SourceView Source, SourceHealth? Health, ImmutableArray<UpdateSummary> Last);

@@ -29,7 +29,6 @@ internal sealed record FieldBefore(string Name, bool IsText, string Digest, bool
 /// <param name="Page">The path of the page that the form was opened on. Forms can be sent to another one.</param>
 /// <param name="Form">What <see cref="Forms.DeskForm"/> calls the form.</param>
 /// <param name="Continued">The unsaved text that the page showed, if any.</param>
-/// <param name="Fields">Its fields.</param>
 internal sealed partial record FormOrigin(
     string Page,
     string Form,

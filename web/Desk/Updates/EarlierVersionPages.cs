@@ -13,7 +13,6 @@ using static NetworkBackend.Web.Desk.Updates.AnnouncementPages;
 namespace NetworkBackend.Web.Desk.Updates;
 
 /// <summary>The model of the list of an update's earlier versions.</summary>
-/// <param name="Update">The update.</param>
 /// <param name="Versions">Its earlier versions with the names of their authors, newest first.</param>
 public sealed record EarlierVersionsModel(
     UpdateView Update,
@@ -21,8 +20,6 @@ public sealed record EarlierVersionsModel(
 );
 
 /// <summary>The model of an earlier version of an update.</summary>
-/// <param name="Update">The update.</param>
-/// <param name="Version">The version.</param>
 /// <param name="IsCorrected">True if it has anything that the update no longer has.</param>
 public sealed record EarlierVersionModel(UpdateView Update, UpdateRevision Version, bool IsCorrected);
 

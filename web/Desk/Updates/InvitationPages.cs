@@ -9,7 +9,6 @@ using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 namespace NetworkBackend.Web.Desk.Updates;
 
 /// <summary>The model of another organisation's update.</summary>
-/// <param name="Update">The update.</param>
 /// <param name="Accepted">The content that the organisation accepted; null if it has not changed since.</param>
 /// <param name="Changes">The changes since then.</param>
 /// <param name="Announcement">The same update with its source, if it is an announcement.</param>

@@ -11,7 +11,6 @@ using static NetworkBackend.Web.Desk.Updates.AnnouncementPages;
 namespace NetworkBackend.Web.Desk.Updates;
 
 /// <summary>The model of a withdrawn update or deleted draft.</summary>
-/// <param name="Update">The update.</param>
 /// <param name="ErasedAt">When a deleted draft is erased; null for a withdrawn update.</param>
 public sealed record RemovedUpdateModel(UpdateView Update, DateTimeOffset? ErasedAt);
 

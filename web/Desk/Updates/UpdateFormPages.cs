@@ -20,7 +20,6 @@ namespace NetworkBackend.Web.Desk.Updates;
 /// <summary>The model of an update's edit form.</summary>
 /// <param name="Id">The update's id.</param>
 /// <param name="Saved">The stored update; null for a new one.</param>
-/// <param name="Form">Its form.</param>
 /// <param name="Unattended">The centres for which nobody can answer at the desk.</param>
 /// <param name="Preview">What was typed, to show it as it will look; else null.</param>
 public sealed record UpdateFormModel(

@@ -10,7 +10,6 @@ using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 namespace NetworkBackend.Web.Desk.Versions;
 
 /// <summary>A version with the name of its author.</summary>
-/// <param name="Version">The version.</param>
 /// <param name="Author">The author's name; null for the operator and for programs.</param>
 public sealed record NamedVersion(VersionInList Version, string? Author);
 
@@ -34,7 +33,6 @@ public sealed record VersionListModel(
 /// <param name="Title">The title of what was written.</param>
 /// <param name="Here">The path of the list.</param>
 /// <param name="Now">The number of the current version.</param>
-/// <param name="Version">The version.</param>
 /// <param name="Changes">Its fields, each with what changed since the version before.</param>
 /// <param name="MayTakeBack">True if it can become the current one again.</param>
 public sealed record VersionModel(

@@ -35,7 +35,6 @@ internal interface IWrittenTogether : ISingleton
 internal sealed record EarlierText(ImmutableArray<Field> Fields, Func<Command, long, Task<Refusal?>> TakeBack);
 
 /// <summary>Something that several people write, for a caller who may write it.</summary>
-/// <param name="Title">Its title.</param>
 /// <param name="Address">Its page at the desk.</param>
 /// <param name="Now">The number of the current version.</param>
 internal sealed record VersionedText(string Title, string Address, long Now)

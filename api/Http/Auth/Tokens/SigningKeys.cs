@@ -25,7 +25,6 @@ internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimePr
 
     /// <summary>The keys with this id, possibly none; null if the issuer is unreachable and the cached keys are too old.</summary>
     /// <param name="kid">The key id of the token; null if it has none.</param>
-    /// <param name="cancellation">Cancels the request.</param>
     public async ValueTask<ImmutableArray<SecurityKey>?> Named(string? kid, CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();

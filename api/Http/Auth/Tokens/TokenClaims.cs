@@ -9,7 +9,6 @@ namespace NetworkBackend.Api.Http.Auth.Tokens;
 /// <summary>The claims of a valid token.</summary>
 /// <param name="Issuer">Its issuer.</param>
 /// <param name="Subject">The value of <c>sub</c>, or an organisation number.</param>
-/// <param name="Scopes">Its scopes.</param>
 internal sealed record TokenClaims(Issuer Issuer, string Subject, IReadOnlyList<string> Scopes)
 {
     /// <summary>

@@ -34,8 +34,6 @@ internal sealed record FeedAddresses(string Site)
     public static string IdOf(FeedId feed) => $"{Authority}:feeds/{feed}";
 
     /// <summary>The URL of a feed.</summary>
-    /// <param name="feed">The feed.</param>
-    /// <param name="format">The format.</param>
     /// <param name="query">The filter, including the question mark; empty for none.</param>
     public string Of(FeedId feed, FeedFormat format, string query = "") =>
         $"{Site}/feeds/{feed}.{format.Extension}{query}";

@@ -4,10 +4,7 @@ using NetworkBackend.Selections;
 namespace NetworkBackend.Api.Feeds.Syndication;
 
 /// <summary>All that a feed's document depends on besides the data, whether a reader or WebSub asks for it.</summary>
-/// <param name="List">The list.</param>
 /// <param name="Selection">The selection, with the language.</param>
-/// <param name="Page">The page.</param>
-/// <param name="Format">The format.</param>
 /// <param name="Site">The scheme and host of its links.</param>
 internal sealed record FeedRequest(PublicList List, Selection Selection, Page Page, FeedFormat Format, string Site)
 {

@@ -7,7 +7,6 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Feeds.Syndication;
 
 /// <summary>A centre that publishes an entry.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Name">Its current name.</param>
 [GenerateSerializer, Immutable, Alias("syndicated-party")]
 public sealed partial record SyndicatedParty(OrganisationId Id, string Name)
@@ -30,13 +29,11 @@ public sealed partial record SyndicatedText(string Language, string Title, strin
 
 /// <summary>An update with everything that a feed reader shows.</summary>
 /// <param name="Place">The version of the requested feed when the entry was added. 0 in an archive page, which is sorted by change.</param>
-/// <param name="Update">The update.</param>
 /// <param name="Revision">The revision shown.</param>
 /// <param name="Texts">Its language variants, the original first. Never empty.</param>
 /// <param name="Published">When it was first published.</param>
 /// <param name="Revised">When this revision was published; null for the first.</param>
 /// <param name="Centres">All centres that publish it, the owner first.</param>
-/// <param name="Topics">Its topics.</param>
 /// <param name="Tags">Its tags.</param>
 /// <param name="IsImported">True if it was imported from an external source.</param>
 /// <param name="Via">The URL of the imported original; null if it has none, or for an update written here.</param>
@@ -90,7 +87,6 @@ public sealed partial record SyndicatedEntry(
 }
 
 /// <summary>An update that was removed from a feed.</summary>
-/// <param name="Update">The update.</param>
 /// <param name="When">When it was removed.</param>
 /// <param name="Into">The update that it was merged into; null if it was withdrawn.</param>
 /// <param name="Owner">The owner of the update.</param>

@@ -8,7 +8,6 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Activities.Participants;
 
 /// <summary>A person who is about to be registered.</summary>
-/// <param name="Person">The person.</param>
 /// <param name="Registration">The requested registration.</param>
 /// <param name="IsForOther">True if an organiser or a partner registers them.</param>
 /// <param name="First">The registration that the same person has already.</param>

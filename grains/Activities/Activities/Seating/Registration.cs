@@ -13,7 +13,6 @@ namespace NetworkBackend.Activities.Seating;
 /// <param name="Mode">The mode of attendance.</param>
 /// <param name="Party">The number of people.</param>
 /// <param name="ShareOf">The centre whose share of seats it uses.</param>
-/// <param name="State">The state.</param>
 /// <param name="Cause">The cause of the last change of state.</param>
 internal sealed record Registration(
     RegistrationId Id,

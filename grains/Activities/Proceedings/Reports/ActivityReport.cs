@@ -20,7 +20,6 @@ internal sealed record WrittenPart(Part Part, string Text);
 /// <param name="Parts">The texts of the group work and the minutes, in order.</param>
 /// <param name="Agreed">The number of participants who agree to the minutes.</param>
 /// <param name="Results">The results of the evaluation; null if they may not be shown.</param>
-/// <param name="Organisers">The organisers.</param>
 /// <param name="Names">The names of all organisations that the report mentions.</param>
 internal sealed record ActivityReport(
     ActivityView Activity,

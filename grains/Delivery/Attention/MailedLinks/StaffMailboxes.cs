@@ -9,7 +9,6 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Attention.MailedLinks;
 
 /// <summary>A mailbox as it was read.</summary>
-/// <param name="Mailbox">The mailbox.</param>
 /// <param name="LinkColumn">The stored link, by which a concurrent change is noticed.</param>
 internal sealed record StoredMailbox(StaffMailbox Mailbox, string LinkColumn);
 

@@ -5,7 +5,6 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Feeds.Syndication;
 
 /// <summary>The last change of an update within a part of a feed's event log.</summary>
-/// <param name="Update">The update.</param>
 /// <param name="Source">The version of the update that the feed recorded.</param>
 /// <param name="IsGone">True if the update left the feed.</param>
 /// <param name="At">The time of the change.</param>

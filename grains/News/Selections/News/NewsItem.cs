@@ -18,7 +18,6 @@ internal sealed record NewsLabel(string Kind, string Value)
 }
 
 /// <summary>A label that an update has.</summary>
-/// <param name="Label">The label.</param>
 /// <param name="Since">Since when it is in the feed with it, in ticks.</param>
 internal readonly record struct HeldLabel(NewsLabel Label, long Since);
 

@@ -19,8 +19,6 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
     /// <summary>The subscription record after the next request; unchanged if none is due.</summary>
     /// <param name="before">The current record.</param>
     /// <param name="offer">The hub that the source names now; null for none.</param>
-    /// <param name="source">The source.</param>
-    /// <param name="now">The current time.</param>
     public PushRecord? Next(PushRecord? before, PushOffer? offer, SourceId source, DateTimeOffset now)
     {
         if (offer is null || options.PublicAddress is null)
@@ -72,7 +70,6 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
     /// <summary>The time of the next poll: rarely if the hub has delivered before, and early enough to renew the subscription.</summary>
     /// <param name="usual">The time without a hub.</param>
     /// <param name="push">The subscription.</param>
-    /// <param name="now">The current time.</param>
     public static DateTimeOffset? When(DateTimeOffset? usual, PushRecord? push, DateTimeOffset now)
     {
         if (usual is not { } next || push is not { IsProven: true, Until: { } until } || until <= now)

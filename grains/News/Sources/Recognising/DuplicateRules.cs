@@ -5,7 +5,6 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.Sources.Recognising;
 
 /// <summary>The text of an item or an update.</summary>
-/// <param name="Title">Its title.</param>
 /// <param name="Text">Its text as plain text; the title if it has none.</param>
 internal sealed record NewsText(string Title, string Text)
 {
@@ -74,7 +73,6 @@ internal static partial class DuplicateRules
         && TitlesAgree(one, other);
 
     /// <summary>True if two equal texts are close enough in time to be the same news.</summary>
-    /// <param name="text">The text.</param>
     /// <param name="published">When one was published; null if it is unknown.</param>
     /// <param name="known">When the other was published.</param>
     /// <param name="isOfOneSource">True if both are from one source, which only repeats an item when its URL changes each time.</param>

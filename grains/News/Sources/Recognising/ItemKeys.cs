@@ -7,7 +7,6 @@ using NetworkBackend.Sources.Cleaning;
 namespace NetworkBackend.Sources.Recognising;
 
 /// <summary>A key by which an item is recognised.</summary>
-/// <param name="Kind">Its kind.</param>
 /// <param name="Value">Its digest: 128 bits in lower-case hex.</param>
 internal sealed record ItemKey(KeyKind Kind, string Value);
 

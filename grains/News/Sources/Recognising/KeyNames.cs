@@ -37,7 +37,6 @@ internal static class KeyNames
 
     /// <summary>The stored keys of an item, the most reliable first.</summary>
     /// <param name="source">The source of the item.</param>
-    /// <param name="keys">Its keys.</param>
     /// <param name="page">The digest of a URL that it shares with other items.</param>
     public static ImmutableArray<string> Of(SourceId source, ImmutableArray<ItemKey> keys, string? page) =>
         [

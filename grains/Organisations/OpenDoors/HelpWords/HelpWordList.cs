@@ -24,11 +24,8 @@ internal sealed record HelpWordList
     public DateTimeOffset Changed { get; init; }
 
     /// <summary>Replaces the list.</summary>
-    /// <param name="by">The caller.</param>
     /// <param name="editsForCentre">True if the caller is an editor or leader of a centre.</param>
     /// <param name="entries">The new list.</param>
-    /// <param name="hash">Its hash.</param>
-    /// <param name="now">The current time.</param>
     public Decision<HelpWordsEvent> Write(
         Caller by,
         bool editsForCentre,

@@ -37,7 +37,6 @@ internal sealed record CleanText(
     public ImmutableArray<FeedMedia> Players { get; init; } = [];
 
     /// <summary>Converts HTML to Markdown. What Markdown cannot express is lost, which keeps the result safe.</summary>
-    /// <param name="html">The HTML.</param>
     /// <param name="at">The base URL of relative links.</param>
     /// <param name="item">The URL of the item that the text belongs to.</param>
     public static CleanText Of(string? html, Uri? at, string? item)

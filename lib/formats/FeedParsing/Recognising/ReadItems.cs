@@ -22,7 +22,6 @@ internal static partial class ReadItems
         );
 
     /// <summary>The stored digests of an item.</summary>
-    /// <param name="item">The item.</param>
     /// <param name="language">The language of items that do not name theirs.</param>
     public static string Of(CleanItem item, string language) =>
         Digest.Of($"{item.Digest}\n{language}", DigestLength) + SaidBy(item);

@@ -1,7 +1,6 @@
 namespace NetworkBackend.Shared.PersonalData.Names;
 
 /// <summary>The health-related words of a sentence, searched once for all names in it.</summary>
-/// <param name="sentence">The sentence.</param>
 /// <param name="known">The canonical form of the whole sentence.</param>
 /// <param name="isNews">True to leave out what an announced activity is about.</param>
 internal sealed class HealthInSentence(Sentence sentence, string known, bool isNews)

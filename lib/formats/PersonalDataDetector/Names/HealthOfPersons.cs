@@ -29,7 +29,6 @@ internal static class HealthOfPersons
     };
 
     /// <summary>Statements that overlap are joined, for example two names with one illness.</summary>
-    /// <param name="text">The text.</param>
     /// <param name="isNews">True to leave out what an announced activity is about.</param>
     public static IEnumerable<HealthStatement> In(string text, bool isNews)
     {

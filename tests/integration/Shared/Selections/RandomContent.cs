@@ -6,7 +6,6 @@ namespace NetworkBackend.Tests.Selections;
 
 /// <summary>A public item as the test wrote it, with its values for each parameter of a selection.</summary>
 /// <param name="List"><c>news</c>, <c>activities</c> or <c>responses</c>.</param>
-/// <param name="Id">Its id.</param>
 /// <param name="Day">The day of its publication, its only date, or its submission.</param>
 internal sealed record WrittenItem(string List, string Id, DateOnly Day)
 {

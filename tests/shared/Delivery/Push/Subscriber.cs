@@ -11,7 +11,6 @@ namespace NetworkBackend.Tests.Push;
 /// <summary>What was delivered.</summary>
 /// <param name="Body">Its bytes.</param>
 /// <param name="Type">Its Content-Type.</param>
-/// <param name="Link">Its Link.</param>
 /// <param name="Signature">Its X-Hub-Signature.</param>
 internal sealed record Received(byte[] Body, string? Type, string? Link, string? Signature)
 {

@@ -24,7 +24,6 @@ internal static class Reader
     }
 
     /// <summary>How the ledger's acknowledged updates differ from what a feed has.</summary>
-    /// <param name="feed">The feed.</param>
     /// <param name="expected">What was acknowledged and belongs there.</param>
     /// <param name="found">What is there.</param>
     /// <param name="known">What may be there; null when nothing may but what is expected.</param>

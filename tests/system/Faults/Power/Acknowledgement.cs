@@ -5,7 +5,6 @@ using NetworkBackend.Tests.Faults.Kills;
 namespace NetworkBackend.Tests.Faults.Power;
 
 /// <summary>An append that somebody was told of.</summary>
-/// <param name="Stream">Its stream.</param>
 /// <param name="Position">The position of its last event.</param>
 /// <param name="Feeds">The feeds that were said to have the update.</param>
 internal sealed record Acknowledgement(string Stream, long Position, IReadOnlyList<string> Feeds)

@@ -20,7 +20,6 @@ internal static class Zones
     public static bool IsOne(string zone) => Offset(zone) is not null || Place(zone) is not null;
 
     /// <summary>The offset from UTC, also for places such as Europe/Oslo, where it changes with the season.</summary>
-    /// <param name="zone">The zone.</param>
     /// <param name="local">The local time.</param>
     public static TimeSpan? Offset(string zone, DateTime local) => Offset(zone) ?? Place(zone)?.GetUtcOffset(local);
 

@@ -8,7 +8,6 @@ internal enum MarkupKind
 }
 
 /// <summary>A part of the markup.</summary>
-/// <param name="Kind">Its kind.</param>
 /// <param name="Value">The text, or the name of the element in lower case with its prefix.</param>
 /// <param name="Attributes">The attributes in order. A name may occur twice.</param>
 /// <param name="IsEmpty">True for a tag that also ends its element.</param>

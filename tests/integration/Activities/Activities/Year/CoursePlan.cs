@@ -3,7 +3,6 @@ using System.Collections.Immutable;
 namespace NetworkBackend.Tests.Activities.Year;
 
 /// <summary>What is true of a course, as the test has made it. It meets in the evening.</summary>
-/// <param name="Days">Its days.</param>
 /// <param name="Address">The address of the centre.</param>
 internal sealed record CoursePlan(ImmutableSortedSet<DateOnly> Days, string Address)
 {
