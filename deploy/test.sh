@@ -17,7 +17,7 @@ bash deploy/test.sh [--rest | --long | --soak] [--only NAME]
   no option  the linter, the unit tests, the API, site and desk over HTTP, who sees what, e-mail and webhooks, storage
              and kill -9 on SQLite and PostgreSQL, and a joint update across two silos; for every change
   --rest     the other short tests: sweeps, scenarios with servers of their own, the remaining cases on PostgreSQL,
-             browsers, other programs, the clients, earlier releases, and the audit of dependencies
+             browsers, other programs, the clients, earlier releases, the code's format, and the audit of dependencies
   --long     every scenario with new random seeds, the scripts for benchmarks and releases, and the areas that depend
              on dates on three other days
   --soak     the same with about six times as many repetitions
@@ -93,6 +93,7 @@ run_rest() {
   compile_to_machine_code
   finish_installing
   start_tests system system "$system_of_rest"
+  check_format
   audit warn
   finish_tests
 
@@ -106,6 +107,7 @@ run_long() {
   begin_installing postgresql "${packages_of_rest[@]}" "${packages_of_long[@]}" TypeScript CSharp
   build_all
   compile_to_machine_code
+  check_format
   audit fail
   build_previous_release
   finish_installing

@@ -107,6 +107,16 @@ build_usual() {
   build_with_linter tests/usual.slnf "${projects[@]}" tests/unit tests/integration
 }
 
+# Counts a failure if CSharpier would change a file.
+check_format() {
+  local log="$work/format.log"
+  if ! (cd "$root" && dotnet tool restore) >"$log" 2>&1; then
+    fail "CSharpier could not be installed: $(tail -n 1 "$log")"
+  elif ! (cd "$root" && dotnet csharpier check .) >"$log" 2>&1; then
+    fail 'the code is not formatted: run "dotnet csharpier format ."'$'\n'"$(grep -E '^(Error|Warning)' "$log")"
+  fi
+}
+
 # Restores a project and its references, if their packages may have changed: restore_changed tests/unit
 restore_changed() {
   local stamp="$inputs/${1//\//-}.packages" project
