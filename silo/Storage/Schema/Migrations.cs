@@ -10,7 +10,7 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<Script> scri
     /// The schema compatibility level of this server. Raise it with each release after which a migration may remove something that the previous release needs.
     /// That migration names the level in its first line, and the database then refuses older servers, also after a rollback.
     /// </summary>
-    public const int Form = 11;
+    public const int Form = 12;
 
     private static readonly TimeSpan between = TimeSpan.FromMilliseconds(100);
 
