@@ -81,14 +81,14 @@ internal static class ConsultationWords
             _ => $"{words.NotYetAnswered}. {words.Deadline} {NorwegianDates.Deadline(consultation.Deadline, words, at.Now)}",
         };
 
-        public string Of(Verdict verdict, bool exceptsSections, bool leadFinishes) => verdict switch
+        public string Of(Verdict verdict, bool exceptsSections, bool printsAbstentionAsNo) => verdict switch
         {
             Verdict.SignExcept when !exceptsSections => words[
                 "Signert med forbehold", "Signert med atterhald", "Signed with a reservation"],
             Verdict.Sign => words["Signert", "Signert", "Signed"],
             Verdict.SignExcept => words["Signert med unntak", "Signert med unntak", "Signed with exceptions"],
             Verdict.Dissent => words["Uenig, med egne ord", "Usamd, med eigne ord", "Disagrees, in its own words"],
-            Verdict.Abstain when leadFinishes => words["Signerer ikke", "Signerer ikkje", "Does not sign"],
+            Verdict.Abstain when printsAbstentionAsNo => words["Signerer ikke", "Signerer ikkje", "Does not sign"],
             Verdict.Abstain => words["Avstår", "Avstår", "Abstains"],
             Verdict.NoComment => words["Ingen merknader", "Ingen merknader", "No comments"],
             _ => "",

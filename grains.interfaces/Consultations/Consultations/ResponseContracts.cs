@@ -342,6 +342,22 @@ public sealed partial record ResponseView(
     [Id(20)]
     public FileHash? FixedFile { get; init; }
 
+    /// <summary>True if the letter prints <see cref="Verdict.Abstain"/> as a no without words.</summary>
+    [Id(21)]
+    public bool PrintsAbstentionAsNo { get; init; }
+
+    /// <summary>True if the clock freezes the text, and ends the comments and the sign-off.</summary>
+    [Id(22)]
+    public bool HasStops { get; init; }
+
+    /// <summary>True if the work goes on after the deadline has closed the consultation.</summary>
+    [Id(23)]
+    public bool OutlastsDeadline { get; init; }
+
+    /// <summary>True if the text needs no freezing, and can be corrected while the parties answer.</summary>
+    [Id(24)]
+    public bool CorrectsWhileAsking { get; init; }
+
     /// <summary>True if <see cref="Actions"/> has the action.</summary>
     public bool Allows(ResponseAction action) => Actions.Contains(action);
 }

@@ -249,4 +249,8 @@ public sealed partial record SubmissionView(
     /// <summary>True if the lead finished the text. <see cref="Verdict.Abstain"/> is then a no without words.</summary>
     [Id(5)]
     public bool LeadFinishes { get; init; }
+
+    /// <summary>True if the letter prints <see cref="Verdict.Abstain"/> as a no without words.</summary>
+    [Id(6)]
+    public bool PrintsAbstentionAsNo { get; init; }
 }

@@ -91,6 +91,10 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             CanEndSigning = response.ShowsVerdicts && response.CanEndSigning,
             IsSignOffOver = response.SignOff != SignOffOutcome.None,
             LeadFinishes = response.LeadFinishes,
+            PrintsAbstentionAsNo = response.Rules.PrintsAbstentionAsNo,
+            HasStops = response.Rules.HasStops,
+            OutlastsDeadline = response.Rules.OutlastsDeadline,
+            CorrectsWhileAsking = response.Rules.CorrectsWhileAsking,
             IsAsking = response.IsAsking,
             IsStoppedByClock = response.IsStoppedByClock,
             IfFinished = response.CanBeFinished && response.ShowsVerdicts ? Preview(response) : null,
@@ -147,6 +151,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             IsTitleErased = of.IsTitleErased,
             IsFileErased = of.Response.Redacted.Contains(submission.Stored),
             LeadFinishes = of.Response.LeadFinishes,
+            PrintsAbstentionAsNo = of.Response.Rules.PrintsAbstentionAsNo,
             IsUnsent = facts.IsUnsent,
             SentAt = facts.SentAt ?? submission.At,
         };
