@@ -13,11 +13,11 @@ public sealed class GrainAccessors : IIncrementalGenerator
         context.RegisterSourceOutput(
             Accessors(context, "NetworkBackend.GrainKeyAttribute")
                 .Combine(Accessors(context, "NetworkBackend.GrainKeyAttribute`1")),
-            static (output, it) =>
+            static (output, accessors) =>
             {
-                if (it is not { Left.IsEmpty: true, Right.IsEmpty: true })
+                if (accessors is not { Left.IsEmpty: true, Right.IsEmpty: true })
                 {
-                    output.AddSource("GrainAccessors.g.cs", Source(it.Left.AddRange(it.Right)));
+                    output.AddSource("GrainAccessors.g.cs", Source(accessors.Left.AddRange(accessors.Right)));
                 }
             }
         );

@@ -41,23 +41,29 @@ internal static class DialledNumber
         }
 
         var number = digits.ToString();
-        return isInternational ? $"+{number}"
-            : number.StartsWith(Abroad, StringComparison.Ordinal) && number.Length > Norwegian
-                ? $"+{number[Abroad.Length..]}"
-            : number.Length == Norwegian ? $"{Country}{number}"
-            : number;
+        if (isInternational)
+        {
+            return $"+{number}";
+        }
+
+        if (number.StartsWith(Abroad, StringComparison.Ordinal) && number.Length > Norwegian)
+        {
+            return $"+{number[Abroad.Length..]}";
+        }
+
+        return number.Length == Norwegian ? $"{Country}{number}" : number;
     }
 
     /// <summary>True for a whole Norwegian number, after which another one or an extension may follow, and for the longest number of other countries.</summary>
     private static bool IsComplete(string digits, bool isInternational)
     {
-        var number =
-            isInternational ? $"+{digits}"
-            : digits.StartsWith(Abroad, StringComparison.Ordinal) ? $"+{digits[Abroad.Length..]}"
-            : digits;
-        return number[0] == '+'
-            ? number.Length
-                == (number.StartsWith(Country, StringComparison.Ordinal) ? Country.Length + Norwegian : 1 + Longest)
-            : number[0] != '0' && number.Length == Norwegian;
+        if (!isInternational && !digits.StartsWith(Abroad, StringComparison.Ordinal))
+        {
+            return digits[0] != '0' && digits.Length == Norwegian;
+        }
+
+        var number = isInternational ? $"+{digits}" : $"+{digits[Abroad.Length..]}";
+        var isNorwegian = number.StartsWith(Country, StringComparison.Ordinal);
+        return number.Length == (isNorwegian ? Country.Length + Norwegian : 1 + Longest);
     }
 }

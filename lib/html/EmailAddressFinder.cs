@@ -37,12 +37,8 @@ internal static class EmailAddressFinder
 
             start += text.AsSpan(start, at - start).IndexOfAnyExcept(".-+") is > 0 and var signs ? signs : 0;
             end = at + text.AsSpan(at, end - at).TrimEnd(".-").Length;
-            if (
-                at > start
-                && at - start <= LongestName
-                && end - at <= LongestHost
-                && IsHost(text.AsSpan(at + 1, Math.Max(0, end - at - 1)))
-            )
+            var hasValidLengths = at > start && at - start <= LongestName && end - at <= LongestHost;
+            if (hasValidLengths && IsHost(text.AsSpan(at + 1, Math.Max(0, end - at - 1))))
             {
                 yield return (start, end - start);
                 free = end;

@@ -20,21 +20,35 @@ internal static partial class LinkTarget
     /// <summary>Returns the absolute URL, limited to schemes that cannot execute code; null for an invalid target.</summary>
     public static string? Of(string? href)
     {
-        var written = Unescaped(href?.Trim() ?? "");
-        var whole =
-            Mailbox().IsMatch(written) ? $"mailto:{written}"
-            : Site().IsMatch(written) ? $"https://{written}"
-            : Telephone().IsMatch(written)
-                ? $"tel:{string.Concat(written.Where(it => it == '+' || char.IsAsciiDigit(it)))}"
+        var address = WithScheme(Unescaped(href?.Trim() ?? ""));
+        if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || !schemes.Contains(uri.Scheme))
+        {
+            return null;
+        }
+
+        if (uri.UserInfo.Length > 0 && uri.Scheme != "mailto")
+        {
+            return null;
+        }
+
+        return Host().IsMatch(uri.Host) && HasAsciiForm(uri.Host) ? uri.AbsoluteUri : null;
+    }
+
+    private static string WithScheme(string written)
+    {
+        if (Mailbox().IsMatch(written))
+        {
+            return $"mailto:{written}";
+        }
+
+        if (Site().IsMatch(written))
+        {
+            return $"https://{written}";
+        }
+
+        return Telephone().IsMatch(written)
+            ? $"tel:{string.Concat(written.Where(it => it == '+' || char.IsAsciiDigit(it)))}"
             : written;
-        return
-            Uri.TryCreate(whole, UriKind.Absolute, out var uri)
-            && schemes.Contains(uri.Scheme)
-            && (uri.UserInfo.Length == 0 || uri.Scheme == "mailto")
-            && Host().IsMatch(uri.Host)
-            && HasAsciiForm(uri.Host)
-            ? uri.AbsoluteUri
-            : null;
     }
 
     /// <summary>False for an international name that no browser can look up, for example because a label is too long in Punycode (RFC 5890).</summary>

@@ -9,19 +9,23 @@ internal sealed record ParsingCost(int Marks, int MostMarks, long Cells)
     public static ParsingCost Of(string markdown)
     {
         ParsingCost all = new(0, 0, 0);
-        int marks = 0,
-            pipes = 0,
-            lines = 0;
+        var marks = 0;
+        var pipes = 0;
+        var lines = 0;
         foreach (var line in markdown.AsSpan().EnumerateLines())
         {
             if (line.IsWhiteSpace())
             {
                 all = all.With(marks, pipes, lines);
-                (marks, pipes, lines) = (0, 0, 0);
+                marks = 0;
+                pipes = 0;
+                lines = 0;
             }
             else
             {
-                (marks, pipes, lines) = (marks + MarksIn(line), Math.Max(pipes, line.Count('|')), lines + 1);
+                marks += MarksIn(line);
+                pipes = Math.Max(pipes, line.Count('|'));
+                lines++;
             }
         }
 

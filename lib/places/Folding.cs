@@ -68,12 +68,14 @@ internal static class Folding
         return text.ToString();
     }
 
-    private static string WithoutMarks(char letter) =>
-        char.IsSurrogate(letter)
-            ? $"{letter}"
-            : string.Concat(
-                $"{letter}"
-                    .Normalize(NormalizationForm.FormD)
-                    .Where(it => char.GetUnicodeCategory(it) != UnicodeCategory.NonSpacingMark)
-            );
+    private static string WithoutMarks(char letter)
+    {
+        if (char.IsSurrogate(letter))
+        {
+            return $"{letter}";
+        }
+
+        var decomposed = $"{letter}".Normalize(NormalizationForm.FormD);
+        return string.Concat(decomposed.Where(it => char.GetUnicodeCategory(it) != UnicodeCategory.NonSpacingMark));
+    }
 }

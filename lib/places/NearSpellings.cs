@@ -17,11 +17,16 @@ internal static class NearSpellings
     /// <param name="name">The name, written in the same way.</param>
     public static int? Between(string typed, string name)
     {
-        var most =
-            typed.Length < Shortest ? 0
-            : typed.Length < Long ? 1
-            : 2;
-        if (Math.Abs(typed.Length - name.Length) > most || MissingLetters(typed, name, most + 1) > most)
+        var maxDistance = typed.Length switch
+        {
+            < Shortest => 0,
+            < Long => 1,
+            _ => 2,
+        };
+        if (
+            Math.Abs(typed.Length - name.Length) > maxDistance
+            || MissingLetters(typed, name, maxDistance + 1) > maxDistance
+        )
         {
             return null;
         }
@@ -36,7 +41,7 @@ internal static class NearSpellings
         }
 
         var distance = Distance(typed, name);
-        return distance <= most ? distance : null;
+        return distance <= maxDistance ? distance : null;
     }
 
     /// <summary>Counts the typed letters that the name lacks, up to a limit. It rules out most names quickly, in every search.</summary>

@@ -44,7 +44,8 @@ internal sealed class PlaceList
             .Select(it => it.Split(';'))
             .ToDictionary(it => PlaceSpelling.KeyOf(it[0]), it => it.Skip(1).Select(Referred).ToImmutableArray());
 
-        (names, areas) = (AlsoAsTyped(byName), AlsoAsTyped(byArea));
+        names = AlsoAsTyped(byName);
+        areas = AlsoAsTyped(byArea);
         Plain =
         [
             .. byName.SelectMany(it => it.Value.Select(place => (PlaceSpelling.PlainOf(it.Key), place))),

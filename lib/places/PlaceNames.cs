@@ -30,17 +30,13 @@ internal static class PlaceNames
         var phrases = PlaceText.Read(text, isPlaceAskedFor: true);
         var match = PlaceRules.Apply(phrases);
         var isByPostcode = !match.Places.IsEmpty && phrases.Any(it => it.Postcode is not null);
-        if (
-            match.Certainty > Certainty.Possible
-            || match.IsArea
-            || isByPostcode
-            || phrases is [] or [.., { IsStreet: true }]
-        )
+        var isSettled = match.Certainty > Certainty.Possible || match.IsArea || isByPostcode;
+        if (isSettled || phrases is [] or [.., { IsStreet: true }])
         {
             return match;
         }
 
-        // All of it before its last part: "Mo i Ranna".
+        // Tries the whole text before its last part: "Mo i Ranna".
         var whole = PlaceSpelling.KeyOf(text);
         var last = phrases[^1].Key;
         var resembling = Resembling(whole);

@@ -96,7 +96,9 @@ internal static class PlaceRules
             var nearest = places
                 .Select(it => (Place: it, Distance: town.Places.Min(it.DistanceTo)))
                 .MinBy(it => it.Distance);
-            (places, agrees) = nearest.Distance <= Within ? ([nearest.Place], agrees) : (town.Places, false);
+            var isNear = nearest.Distance <= Within;
+            places = isNear ? [nearest.Place] : town.Places;
+            agrees &= isNear;
         }
 
         foreach (var area in terms.Where(it => it.Kind == TermKind.Area))
@@ -104,10 +106,14 @@ internal static class PlaceRules
             // The list lacks many small namesakes, so the area says more than a small place outside it: "Å i Lofoten".
             var inside = List.InCountiesOf(area.Places, places);
             agrees &= !inside.IsEmpty;
-            places =
-                !inside.IsEmpty ? inside
-                : List.IsTown(places[0]) ? places
-                : [area.Places[0], .. places];
+            if (!inside.IsEmpty)
+            {
+                places = inside;
+            }
+            else if (!List.IsTown(places[0]))
+            {
+                places = [area.Places[0], .. places];
+            }
         }
 
         return postcode is not null && Near(places, postcode.Place) is { } there
@@ -164,12 +170,8 @@ internal static class PlaceRules
                     ? phrase.IsStreet && certainty > Certainty.Possible
                     : PlaceVocabulary.AfterStreetNames.Contains(next);
                 var isRoom = at > 0 && PlaceVocabulary.BeforeRoomNames.Contains(phrase.Terms[at - 1].Key);
-                if (
-                    term is { Kind: not TermKind.Area, Places.IsEmpty: false }
-                    && !isStreet
-                    && !isRoom
-                    && counts(term, next)
-                )
+                var namesPlace = term is { Kind: not TermKind.Area, Places.IsEmpty: false };
+                if (namesPlace && !isStreet && !isRoom && counts(term, next))
                 {
                     return new(term.Places, certainty);
                 }

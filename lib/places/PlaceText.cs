@@ -48,13 +48,12 @@ internal sealed class PlaceText
         ];
     }
 
-    private static PlaceTerm UnlessEveryday(PlaceTerm term) =>
-        term is { Kind: TermKind.Name, IsCapital: false } && PlaceVocabulary.EverydayWords.Contains(term.Key)
-            ? term with
-            {
-                Kind = TermKind.Other,
-            }
-            : term;
+    private static PlaceTerm UnlessEveryday(PlaceTerm term)
+    {
+        var isEveryday =
+            term is { Kind: TermKind.Name, IsCapital: false } && PlaceVocabulary.EverydayWords.Contains(term.Key);
+        return isEveryday ? term with { Kind = TermKind.Other } : term;
+    }
 
     private static ImmutableArray<Place> BeforeEnding(string word)
     {

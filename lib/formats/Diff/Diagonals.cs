@@ -22,7 +22,8 @@ internal sealed class Diagonals(int width, int height)
 
     public void Begin(Box box, int diagonal, int reached)
     {
-        (_least, _most) = (box.Left - box.Bottom, box.Right - box.Top);
+        _least = box.Left - box.Bottom;
+        _most = box.Right - box.Top;
         Lowest = Highest = diagonal;
         this[diagonal] = reached;
     }

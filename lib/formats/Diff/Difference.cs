@@ -41,15 +41,16 @@ internal static class Difference
         EditScript script = new(old.Numbers, young.Numbers);
         var x = 0;
         var y = 0;
-        foreach (var it in UniquePassages.Between(old.Numbers, young.Numbers))
+        foreach (var passage in UniquePassages.Between(old.Numbers, young.Numbers))
         {
-            if (it.Before >= x && it.After >= y)
+            if (passage.Before >= x && passage.After >= y)
             {
-                script.Compare(new(x, it.Before, y, it.After));
-                (x, y) = it;
+                script.Compare(new(x, passage.Before, y, passage.After));
+                (x, y) = passage;
                 while (x < old.Numbers.Length && y < young.Numbers.Length && old.Numbers[x] == young.Numbers[y])
                 {
-                    (x, y) = (x + 1, y + 1);
+                    x++;
+                    y++;
                 }
             }
         }
@@ -94,15 +95,15 @@ internal static class Difference
     )
     {
         List<(int From, int To, int Start, int End)> joined = [];
-        foreach (var it in changes)
+        foreach (var change in changes)
         {
-            if (joined is [.., var last] && IsSpace(before.AsSpan(last.To..it.From)))
+            if (joined is [.., var last] && IsSpace(before.AsSpan(last.To..change.From)))
             {
-                joined[^1] = (last.From, it.To, last.Start, it.End);
+                joined[^1] = (last.From, change.To, last.Start, change.End);
             }
             else
             {
-                joined.Add(it);
+                joined.Add(change);
             }
         }
 

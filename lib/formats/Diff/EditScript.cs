@@ -46,12 +46,14 @@ internal sealed class EditScript(int[] before, int[] after)
         var (left, right, top, bottom) = box;
         while (left < right && top < bottom && before[left] == after[top])
         {
-            (left, top) = (left + 1, top + 1);
+            left++;
+            top++;
         }
 
         while (left < right && top < bottom && before[right - 1] == after[bottom - 1])
         {
-            (right, bottom) = (right - 1, bottom - 1);
+            right--;
+            bottom--;
         }
 
         return new(left, right, top, bottom);

@@ -114,12 +114,22 @@ internal sealed record Merge(ImmutableArray<MergePart> Parts)
         var to = group.Max(it => it.Change.To);
         var mine = Replacements.Apply(basedOn, from, to, group.Where(it => it.IsMine).Select(it => it.Change));
         var theirs = Replacements.Apply(basedOn, from, to, group.Where(it => !it.IsMine).Select(it => it.Change));
-        var kind =
-            group.TrueForAll(it => it.IsMine) ? PartKind.OnlyMine
-            : group.TrueForAll(it => !it.IsMine) ? PartKind.OnlyTheirs
-            : mine == theirs ? PartKind.BothTheSame
-            : PartKind.Conflict;
-        return new(kind, basedOn[from..to], mine, theirs);
+        return new(KindOf(group, mine, theirs), basedOn[from..to], mine, theirs);
+    }
+
+    private static PartKind KindOf(List<Side> group, string mine, string theirs)
+    {
+        if (group.TrueForAll(it => it.IsMine))
+        {
+            return PartKind.OnlyMine;
+        }
+
+        if (group.TrueForAll(it => !it.IsMine))
+        {
+            return PartKind.OnlyTheirs;
+        }
+
+        return mine == theirs ? PartKind.BothTheSame : PartKind.Conflict;
     }
 
     private static int From(List<Side> group) => group[0].Change.From;

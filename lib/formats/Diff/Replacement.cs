@@ -12,12 +12,25 @@ internal readonly record struct Replacement(int From, int To, string Text)
     public int Shift => Text.Length - (To - From);
 
     /// <summary>Why the replacement is invalid for this text; null if it is valid.</summary>
-    public Refusal? Check(string text) =>
-        From < 0 || To < From || To > text.Length ? TextRefusals.OutOfRange(text.Length)
-        : Characters.IsInsideAPair(text, From) ? TextRefusals.InsideACharacter(From)
-        : Characters.IsInsideAPair(text, To) ? TextRefusals.InsideACharacter(To)
-        : Characters.FirstUnwritable(Text) is { } place ? TextRefusals.Unwritable(place)
-        : null;
+    public Refusal? Check(string text)
+    {
+        if (From < 0 || To < From || To > text.Length)
+        {
+            return TextRefusals.OutOfRange(text.Length);
+        }
+
+        if (Characters.IsInsideAPair(text, From))
+        {
+            return TextRefusals.InsideACharacter(From);
+        }
+
+        if (Characters.IsInsideAPair(text, To))
+        {
+            return TextRefusals.InsideACharacter(To);
+        }
+
+        return Characters.FirstUnwritable(Text) is { } place ? TextRefusals.Unwritable(place) : null;
+    }
 
     /// <summary>
     /// True if the replacements conflict: their ranges overlap, one inserts inside the other, or both insert at the same position. Adjacent ranges do not

@@ -59,21 +59,32 @@ internal sealed record Tokens(int[] Numbers, int[] Starts)
     }
 
     /// <summary>"1,5", "10.30", "3-1" and "20 000" are one word each. Merged by their parts, they would become a number that nobody wrote.</summary>
-    private static bool IsInsideANumber(string text, int at) =>
-        at > 0
-        && at + 1 < text.Length
-        && text[at] is ',' or '.' or ':' or '/' or '-' or '–' or ' ' or '\u00A0' or '\u202F'
-        && char.IsAsciiDigit(text[at - 1])
-        && char.IsAsciiDigit(text[at + 1])
-        && (text[at] != ' ' || IsGroupOfThree(text.AsSpan(at + 1)));
+    private static bool IsInsideANumber(string text, int at)
+    {
+        var isSeparator =
+            at > 0
+            && at + 1 < text.Length
+            && text[at] is ',' or '.' or ':' or '/' or '-' or '–' or ' ' or '\u00A0' or '\u202F';
+        var separatesDigits = isSeparator && char.IsAsciiDigit(text[at - 1]) && char.IsAsciiDigit(text[at + 1]);
+        return separatesDigits && (text[at] != ' ' || IsGroupOfThree(text.AsSpan(at + 1)));
+    }
 
     private static bool IsGroupOfThree(ReadOnlySpan<char> rest) =>
         rest.Length - rest.TrimStart("0123456789").Length == 3;
 
     /// <summary>A line break is a token of its own, so that empty lines are compared one by one.</summary>
-    private static Sort SortAt(string text, int at) =>
-        text[at] is '\n' or '\r' || !Rune.TryGetRuneAt(text, at, out var first) ? Sort.Single
-        : Rune.IsLetterOrDigit(first) ? Sort.Word
-        : Rune.IsWhiteSpace(first) ? Sort.Space
-        : Sort.Single;
+    private static Sort SortAt(string text, int at)
+    {
+        if (text[at] is '\n' or '\r' || !Rune.TryGetRuneAt(text, at, out var first))
+        {
+            return Sort.Single;
+        }
+
+        if (Rune.IsLetterOrDigit(first))
+        {
+            return Sort.Word;
+        }
+
+        return Rune.IsWhiteSpace(first) ? Sort.Space : Sort.Single;
+    }
 }

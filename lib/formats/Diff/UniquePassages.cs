@@ -14,13 +14,13 @@ internal static class UniquePassages
         var places = Single(after);
         List<(int Before, int After)> pairs =
         [
-            .. from it in Single(before)
+            .. from passage in Single(before)
             where
-                it.Value >= 0
-                && places.GetValueOrDefault(it.Key, -1) is >= 0 and var place
-                && IsSame(before, it.Value, after, place)
-            orderby it.Value
-            select (it.Value, places[it.Key]),
+                passage.Value >= 0
+                && places.GetValueOrDefault(passage.Key, -1) is >= 0 and var place
+                && IsSame(before, passage.Value, after, place)
+            orderby passage.Value
+            select (passage.Value, places[passage.Key]),
         ];
         return Rising(pairs);
     }
@@ -32,9 +32,9 @@ internal static class UniquePassages
         for (var i = 0; i + Passage <= elements.Length; i++)
         {
             var hash = 0UL;
-            foreach (var it in elements.AsSpan(i, Passage))
+            foreach (var element in elements.AsSpan(i, Passage))
             {
-                hash = (hash ^ (uint)it) * 0x9E37_79B9_7F4A_7C15;
+                hash = (hash ^ (uint)element) * 0x9E37_79B9_7F4A_7C15;
                 hash ^= hash >> 29;
             }
 

@@ -13,11 +13,11 @@ internal enum ExportFormat
 /// <summary>Renders a document as a file. The same document always gives the same bytes.</summary>
 internal static class ExportFile
 {
-    public static byte[] Of(DocumentModel sheet, ExportFormat format) =>
+    public static byte[] Of(DocumentModel model, ExportFormat format) =>
         format switch
         {
-            ExportFormat.Markdown => Encoding.UTF8.GetBytes(MarkdownExport.Of(sheet)),
-            ExportFormat.Html => Encoding.UTF8.GetBytes(HtmlExport.Of(sheet)),
-            _ => OfficeExport.Of(sheet),
+            ExportFormat.Markdown => Encoding.UTF8.GetBytes(MarkdownExport.Of(model)),
+            ExportFormat.Html => Encoding.UTF8.GetBytes(HtmlExport.Of(model)),
+            _ => OfficeExport.Of(model),
         };
 }

@@ -10,22 +10,22 @@ internal static class HtmlExport
 {
     public static string Of(ExportedResponse response) => Of(ResponseDocumentModel.Of(response));
 
-    public static string Of(DocumentModel sheet)
+    public static string Of(DocumentModel model)
     {
         SanitizedHtmlWriter page = new();
-        Header(sheet, page);
-        Contents(sheet, page);
+        Header(model, page);
+        Contents(model, page);
         page.Open("main", []);
-        new HtmlBlocks(page).Write(sheet.Blocks);
+        new HtmlBlocks(page).Write(model.Blocks);
         page.Close("main");
         return $"""
             <!doctype html>
-            <html lang="{sheet.Wording.Region}">
+            <html lang="{model.Wording.Region}">
             <head>
             <meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">
-            <title>{Escaped(sheet.Title)}</title>
-            {(sheet.Author.Length == 0 ? "" : $"<meta name=\"author\" content=\"{Escaped(sheet.Author)}\">\n")}<style>
+            <title>{Escaped(model.Title)}</title>
+            {(model.Author.Length == 0 ? "" : $"<meta name=\"author\" content=\"{Escaped(model.Author)}\">\n")}<style>
             {StyleSheet.Text}
             </style>
             </head>
@@ -36,12 +36,12 @@ internal static class HtmlExport
             """.ReplaceLineEndings("\n");
     }
 
-    private static void Header(DocumentModel sheet, SanitizedHtmlWriter page)
+    private static void Header(DocumentModel model, SanitizedHtmlWriter page)
     {
         page.Open("header", []);
-        page.Line("h1", [], sheet.Title);
+        page.Line("h1", [], model.Title);
         page.Open("dl", []);
-        foreach (var (name, value) in sheet.Facts)
+        foreach (var (name, value) in model.Facts)
         {
             page.Open("div", []);
             page.Line("dt", [], name);
@@ -53,10 +53,10 @@ internal static class HtmlExport
         page.Close("header");
     }
 
-    private static void Contents(DocumentModel sheet, SanitizedHtmlWriter page)
+    private static void Contents(DocumentModel model, SanitizedHtmlWriter page)
     {
         if (
-            ContentsList.Of(sheet.Contents, it => [new Link($"#{it.Anchor}", [new Words(PlainText.Of(it.Words))])])
+            ContentsList.Of(model.Contents, it => [new Link($"#{it.Anchor}", [new Words(PlainText.Of(it.Words))])])
             is not { } list
         )
         {
@@ -64,7 +64,7 @@ internal static class HtmlExport
         }
 
         page.Open("nav", [("aria-labelledby", "contents")]);
-        page.Line("h2", [("id", "contents")], sheet.Wording.Contents);
+        page.Line("h2", [("id", "contents")], model.Wording.Contents);
         new HtmlBlocks(page).Write([list]);
         page.Close("nav");
     }

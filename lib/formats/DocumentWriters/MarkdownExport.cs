@@ -12,22 +12,22 @@ internal static class MarkdownExport
 {
     public static string Of(ExportedResponse response) => Of(ResponseDocumentModel.Of(response));
 
-    public static string Of(DocumentModel sheet)
+    public static string Of(DocumentModel model)
     {
-        Heading title = new(1, "", [new Words(sheet.Title)]);
-        ImmutableArray<Heading> contents = sheet.Contents.IsEmpty
+        Heading title = new(1, "", [new Words(model.Title)]);
+        ImmutableArray<Heading> contents = model.Contents.IsEmpty
             ? []
-            : [new(2, "", [new Words(sheet.Wording.Contents)])];
-        var anchors = MarkdownAnchors.Of([title, .. contents, .. sheet.AllHeadings]);
+            : [new(2, "", [new Words(model.Wording.Contents)])];
+        var anchors = MarkdownAnchors.Of([title, .. contents, .. model.AllHeadings]);
         return MarkdownBlocks.Of([
             title,
-            .. sheet.Facts.Select(it => new Paragraph([
-                new Marked(Mark.Strong, [new Words($"{it.Name}:")]),
-                new Words($" {it.Value}"),
+            .. model.Facts.Select(fact => new Paragraph([
+                new Marked(Mark.Strong, [new Words($"{fact.Name}:")]),
+                new Words($" {fact.Value}"),
             ])),
             .. contents,
-            .. Contents(sheet.Contents, anchors),
-            .. sheet.Blocks,
+            .. Contents(model.Contents, anchors),
+            .. model.Blocks,
         ]);
     }
 

@@ -12,7 +12,7 @@ internal static class OfficeExport
 
     public static byte[] Of(ExportedResponse response) => Of(ResponseDocumentModel.Of(response));
 
-    public static byte[] Of(DocumentModel sheet)
+    public static byte[] Of(DocumentModel model)
     {
         using MemoryStream file = new();
         using (var package = WordprocessingDocument.Create(file, WordprocessingDocumentType.Document))
@@ -21,37 +21,37 @@ internal static class OfficeExport
                 "application/vnd.openxmlformats-officedocument.wordprocessingml.document.main+xml",
                 "document"
             );
-            Write(main, sheet);
+            Write(main, model);
             CoreProperties.Write(
                 package.AddNewPart<CoreFilePropertiesPart>(
                     "application/vnd.openxmlformats-package.core-properties+xml",
                     "properties"
                 ),
-                sheet
+                model
             );
         }
 
         return DeterministicPackage.Of(file);
     }
 
-    private static void Write(MainDocumentPart main, DocumentModel sheet)
+    private static void Write(MainDocumentPart main, DocumentModel model)
     {
         OfficeLists lists = new();
         main.Document = new Document(
             new Body([
-                OfficeParagraphs.Of("Title", sheet.Title),
-                .. sheet.Facts.Select(it => OfficeParagraphs.Fact(it.Name, it.Value)),
-                .. OfficeContents.Of(sheet),
-                .. new OfficeBlocks(lists, new OfficeLinks(main)).Of(sheet.Blocks),
+                OfficeParagraphs.Of("Title", model.Title),
+                .. model.Facts.Select(it => OfficeParagraphs.Fact(it.Name, it.Value)),
+                .. OfficeContents.Of(model),
+                .. new OfficeBlocks(lists, new OfficeLinks(main)).Of(model.Blocks),
                 OfficeFooter.PageWith(FooterName),
             ])
         );
-        main.AddNewPart<StyleDefinitionsPart>("styles").Styles = OfficeStyles.In(sheet.Wording.Region);
+        main.AddNewPart<StyleDefinitionsPart>("styles").Styles = OfficeStyles.In(model.Wording.Region);
         main.AddNewPart<NumberingDefinitionsPart>("numbering").Numbering = lists.Definitions;
-        main.AddNewPart<FooterPart>(FooterName).Footer = OfficeFooter.In(sheet.Wording);
+        main.AddNewPart<FooterPart>(FooterName).Footer = OfficeFooter.In(model.Wording);
         main.AddNewPart<DocumentSettingsPart>("settings").Settings = new Settings(
             new Compatibility(OfficeStyles.AsWordHasItToday()),
-            new ThemeFontLanguages { Val = sheet.Wording.Region }
+            new ThemeFontLanguages { Val = model.Wording.Region }
         );
     }
 }

@@ -62,12 +62,15 @@ internal static class OpEdDocumentModel
     private static IEnumerable<Block> Section(ResponseSection section, int index)
     {
         var anchor = FormattableString.Invariant($"section-{index + 1}");
-        return index == 0
-            ? [new Rule(), .. Passage.Of(section.Text, 1, anchor)]
-            :
-            [
-                new Heading(2, anchor, [new Words(PlainText.OfName(section.Title))]),
-                .. Passage.Of(section.Text, 2, anchor),
-            ];
+        if (index == 0)
+        {
+            return [new Rule(), .. Passage.Of(section.Text, 1, anchor)];
+        }
+
+        return
+        [
+            new Heading(2, anchor, [new Words(PlainText.OfName(section.Title))]),
+            .. Passage.Of(section.Text, 2, anchor),
+        ];
     }
 }

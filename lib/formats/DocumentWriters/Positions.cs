@@ -57,15 +57,20 @@ internal sealed class Positions(Wording wording)
     private IEnumerable<Block> Declining(ImmutableArray<OrganisationVerdict> verdicts) =>
         verdicts.IsEmpty ? [] : [Title("declining", wording.Declining), Table(wording.Declining, verdicts)];
 
-    private IEnumerable<Block> Others(ImmutableArray<OrganisationVerdict> verdicts) =>
-        verdicts.IsEmpty
-            ? []
-            :
-            [
-                Title("others", wording.Others),
-                Table(wording.Others, verdicts),
-                .. verdicts.Where(HasWords).SelectMany((it, index) => Words(it, $"others-{Number(index)}", 2)),
-            ];
+    private IEnumerable<Block> Others(ImmutableArray<OrganisationVerdict> verdicts)
+    {
+        if (verdicts.IsEmpty)
+        {
+            return [];
+        }
+
+        return
+        [
+            Title("others", wording.Others),
+            Table(wording.Others, verdicts),
+            .. verdicts.Where(HasWords).SelectMany((it, index) => Words(it, $"others-{Number(index)}", 2)),
+        ];
+    }
 
     private IEnumerable<Block> InOwnWords(
         string anchor,
@@ -129,15 +134,20 @@ internal sealed class Positions(Wording wording)
             _ => wording.NoComment,
         };
 
-    private string Sections(ImmutableArray<int> numbers) =>
-        numbers.IsDefault
-            ? wording.TheWholeText
-            : numbers.Distinct().Order().Select(Number).ToArray() switch
-            {
-                [] => wording.TheWholeText,
-                [var one] => wording.OneSection(one),
-                var several => wording.SeveralSections(wording.Enumerate(several)),
-            };
+    private string Sections(ImmutableArray<int> numbers)
+    {
+        if (numbers.IsDefault)
+        {
+            return wording.TheWholeText;
+        }
+
+        return numbers.Distinct().Order().Select(Number).ToArray() switch
+        {
+            [] => wording.TheWholeText,
+            [var one] => wording.OneSection(one),
+            var several => wording.SeveralSections(wording.Enumerate(several)),
+        };
+    }
 
     private static Heading Title(string anchor, string title) => new(2, anchor, [new Words(title)]);
 

@@ -74,11 +74,18 @@ internal static class Oslo
     /// <summary>The instant of a local time, without refusals. Skipped and repeated local times are handled as in <see cref="DaysBefore"/>.</summary>
     public static DateTimeOffset InstantAt(DateTime local)
     {
-        var offset =
-            Zone.IsAmbiguousTime(local) ? Zone.GetAmbiguousTimeOffsets(local).Max()
-            : Zone.IsInvalidTime(local) ? Zone.GetUtcOffset(local.AddHours(-3))
-            : Zone.GetUtcOffset(local);
-        return new DateTimeOffset(local, offset).ToUniversalTime();
+        return new DateTimeOffset(local, Offset()).ToUniversalTime();
+
+        TimeSpan Offset()
+        {
+            if (Zone.IsAmbiguousTime(local))
+            {
+                return Zone.GetAmbiguousTimeOffsets(local).Max();
+            }
+
+            // A skipped time gets the offset from before the clocks changed.
+            return Zone.GetUtcOffset(Zone.IsInvalidTime(local) ? local.AddHours(-3) : local);
+        }
     }
 
     /// <summary>The end of a day in Europe/Oslo, which is the start of the next. The clocks never change at midnight there.</summary>

@@ -68,12 +68,13 @@ internal static partial class OfficeTexts
     private static StringReader WithoutEntities(ZipArchiveEntry entry)
     {
         using StreamReader reader = new(entry.Open());
-        return new(
-            Entities()
-                .Replace(reader.ReadToEnd(), it =>
-                    WebUtility.HtmlDecode(it.Value) is var decoded && decoded != it.Value ? decoded : " "
-                )
-        );
+        return new(Entities().Replace(reader.ReadToEnd(), Decode));
+
+        static string Decode(Match entity)
+        {
+            var decoded = WebUtility.HtmlDecode(entity.Value);
+            return decoded != entity.Value ? decoded : " ";
+        }
     }
 
     private static DocumentPart? PartOf(string name) =>

@@ -86,5 +86,10 @@ internal sealed class PictureSizes
             .FirstOrDefault(it => it.Length == 2 && it[0] == property)
             ?[1];
 
-    private void Count() => (HasAny, HasLarge, area) = (true, HasLarge || area > large, 0);
+    private void Count()
+    {
+        HasAny = true;
+        HasLarge |= area > large;
+        area = 0;
+    }
 }

@@ -108,26 +108,7 @@ internal sealed class XmlTexts(DocumentPart part, bool isEmbedded, FileTextOutpu
         pictures.End(name);
         SeparateBlock(name);
         isHiddenRun &= name != "r";
-        if (
-            name
-                is "p"
-                    or "h"
-                    or "si"
-                    or "is"
-                    or "text"
-                    or "li"
-                    or "td"
-                    or "th"
-                    or "div"
-                    or "h1"
-                    or "h2"
-                    or "h3"
-                    or "h4"
-                    or "h5"
-                    or "h6"
-                    or "title"
-            && part != DocumentPart.Properties
-        )
+        if (EndsLine(name) && part != DocumentPart.Properties)
         {
             output.Write(Kind, "\n");
             output.WriteLine(FileTextKind.Unsearched, hasHiddenWords ? original.ToString() : null);
@@ -135,6 +116,10 @@ internal sealed class XmlTexts(DocumentPart part, bool isEmbedded, FileTextOutpu
             hasHiddenWords = false;
         }
     }
+
+    private static bool EndsLine(string name) =>
+        name is "p" or "h" or "si" or "is" or "text" or "li" or "td" or "th" or "div" or "title"
+        || name is ['h', >= '1' and <= '6'];
 
     /// <summary>In HTML, words can stand directly before and after a block. So can the mark of a footnote in OpenDocument.</summary>
     private void SeparateBlock(string name)

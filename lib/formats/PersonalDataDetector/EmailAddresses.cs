@@ -30,11 +30,11 @@ internal static class EmailAddresses
             return (at, at + 1);
         }
 
-        foreach (var it in text[at] is '(' or '[' or '{' ? hidden : [])
+        foreach (var spelling in text[at] is '(' or '[' or '{' ? hidden : [])
         {
-            if (string.Compare(text, at, it, 0, it.Length, StringComparison.OrdinalIgnoreCase) == 0)
+            if (string.Compare(text, at, spelling, 0, spelling.Length, StringComparison.OrdinalIgnoreCase) == 0)
             {
-                var to = at + it.Length;
+                var to = at + spelling.Length;
                 return (at > 0 && text[at - 1] == ' ' ? at - 1 : at, to < text.Length && text[to] == ' ' ? to + 1 : to);
             }
         }

@@ -40,11 +40,13 @@ internal static class IdentityNumber
         var month = Two(digits, 2);
         var year = Two(digits, 4);
         day -= day > 40 ? 40 : 0;
-        month -=
-            month > 80 ? 80
-            : month > 65 ? 65
-            : month > 40 ? 40
-            : 0;
+        month -= month switch
+        {
+            > 80 => 80,
+            > 65 => 65,
+            > 40 => 40,
+            _ => 0,
+        };
 
         // The century matters only for year 00, which is read as 2000, a leap year. Nobody born in 1900 is still alive.
         return month is >= 1 and <= 12 && day >= 1 && day <= DateTime.DaysInMonth(2000 + year, month);

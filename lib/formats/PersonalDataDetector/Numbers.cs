@@ -47,12 +47,22 @@ internal static class Numbers
     private static PossibleFinding? OfEleven(string text, ImmutableArray<DigitGroup> groups)
     {
         var digits = Digits.Of(text, groups.AsSpan());
-        return IdentityNumber.IsValid(digits) ? Found(FindingKind.IdentityNumber, groups, Identity, digits)
-            : IdentityNumber.IsFhNumber(digits) && !IsSurelyAccount(text, groups)
-                ? Found(FindingKind.IdentityNumber, groups, Help, digits)
-            : BankAccount.IsValid(digits) && (groups.Length == 1 || IsSurelyAccount(text, groups))
-                ? Found(FindingKind.BankAccount, groups, Account, digits)
-            : null;
+        if (IdentityNumber.IsValid(digits))
+        {
+            return Found(FindingKind.IdentityNumber, groups, Identity, digits);
+        }
+
+        if (IdentityNumber.IsFhNumber(digits) && !IsSurelyAccount(text, groups))
+        {
+            return Found(FindingKind.IdentityNumber, groups, Help, digits);
+        }
+
+        if (BankAccount.IsValid(digits) && (groups.Length == 1 || IsSurelyAccount(text, groups)))
+        {
+            return Found(FindingKind.BankAccount, groups, Account, digits);
+        }
+
+        return null;
     }
 
     /// <summary>Case and invoice numbers look alike, and one in a hundred has valid check digits by chance, so a number in groups must be labelled.</summary>

@@ -35,14 +35,14 @@ internal static class TextContext
         foreach (var word in words)
         {
             var letters = word.AsSpan().TrimEnd('*');
-            if (
-                text.AsSpan(at).StartsWith(letters, StringComparison.OrdinalIgnoreCase)
-                && (
-                    letters.Length < word.Length
-                    || at + letters.Length == text.Length
-                    || !char.IsLetter(text[at + letters.Length])
-                )
-            )
+            if (!text.AsSpan(at).StartsWith(letters, StringComparison.OrdinalIgnoreCase))
+            {
+                continue;
+            }
+
+            var isPrefix = letters.Length < word.Length;
+            var end = at + letters.Length;
+            if (isPrefix || end == text.Length || !char.IsLetter(text[end]))
             {
                 return true;
             }

@@ -27,31 +27,36 @@ internal static class Compounds
     /// <summary>Like <see cref="Of(string)"/>, for a compound typed without Norwegian or Sámi letters: <c>horingssvar</c>.</summary>
     public static ImmutableArray<string> OfTyped(string word) => Of(word, isTypedPlain: true);
 
-    private static ImmutableArray<string> Of(string word, bool isTypedPlain) =>
-        word.Length < ShortestFirst + ShortestPart ? []
-        : Split(word, MostParts, isTypedPlain, ShortestFirst) is { Length: > 1 } parts ? parts
-        : [];
+    private static ImmutableArray<string> Of(string word, bool isTypedPlain)
+    {
+        if (word.Length < ShortestFirst + ShortestPart)
+        {
+            return [];
+        }
+
+        return Split(word, MostParts, isTypedPlain, ShortestFirst) is { Length: > 1 } parts ? parts : [];
+    }
 
     /// <summary>Prefers the fewest parts, then the longest first part.</summary>
     private static ImmutableArray<string> Split(
         string word,
-        int most,
+        int maxParts,
         bool isTypedPlain,
         int shortest,
         bool isKnown = false
     )
     {
-        ImmutableArray<string> best =
-            isKnown ? []
-            : Lexicon.Forms.TryGetValue(word, out var whole)
-            || (isTypedPlain && Lexicon.Unaccented.TryGetValue(word, out whole))
-                ? [whole]
-            : [];
-        if (most <= 1 || best.Length == 1)
+        if (!isKnown && WholeForm(word, isTypedPlain) is { } whole)
         {
-            return best;
+            return [whole];
         }
 
+        if (maxParts <= 1)
+        {
+            return [];
+        }
+
+        ImmutableArray<string> best = [];
         for (var end = word.Length - ShortestPart; end >= shortest; end--)
         {
             if (First(word[..end], isTypedPlain) is not { } first)
@@ -67,7 +72,7 @@ internal static class Compounds
                     continue;
                 }
 
-                var rest = Split(word[from..], most - 1, isTypedPlain, ShortestPart);
+                var rest = Split(word[from..], maxParts - 1, isTypedPlain, ShortestPart);
                 if (!rest.IsEmpty && (best.IsEmpty || rest.Length + 1 < best.Length))
                 {
                     best = [first, .. rest];
@@ -78,8 +83,23 @@ internal static class Compounds
         return best;
     }
 
-    private static string? First(string part, bool isTypedPlain) =>
-        Lexicon.Firsts.Contains(part) ? Lexicon.Forms[part]
-        : isTypedPlain ? Lexicon.UnaccentedFirsts.GetValueOrDefault(part)
-        : null;
+    private static string? WholeForm(string word, bool isTypedPlain)
+    {
+        if (Lexicon.Forms.TryGetValue(word, out var form))
+        {
+            return form;
+        }
+
+        return isTypedPlain && Lexicon.Unaccented.TryGetValue(word, out form) ? form : null;
+    }
+
+    private static string? First(string part, bool isTypedPlain)
+    {
+        if (Lexicon.Firsts.Contains(part))
+        {
+            return Lexicon.Forms[part];
+        }
+
+        return isTypedPlain ? Lexicon.UnaccentedFirsts.GetValueOrDefault(part) : null;
+    }
 }

@@ -88,13 +88,7 @@ internal static class SearchWords
                     letters.Append(rune);
                 }
             }
-            else if (
-                at == start
-                || !(
-                    IsInvisible(text[at])
-                    || (IsApostrophe(text[at]) && at + 1 < text.Length && IsPart(RuneAt(text, at + 1)))
-                )
-            )
+            else if (at == start || !JoinsLetters(text, at))
             {
                 break;
             }
@@ -104,6 +98,9 @@ internal static class SearchWords
 
         return new(Plain(letters.ToString()), start, at - start);
     }
+
+    private static bool JoinsLetters(string text, int at) =>
+        IsInvisible(text[at]) || (IsApostrophe(text[at]) && at + 1 < text.Length && IsPart(RuneAt(text, at + 1)));
 
     private static string Plain(string letters)
     {

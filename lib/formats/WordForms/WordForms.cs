@@ -19,46 +19,62 @@ internal static class WordForms
     private const int ShortestRespelled = 5;
 
     /// <summary>The forms of a word in a text, which may be in plain spelling.</summary>
-    public static IEnumerable<string> OfText(string word) =>
-        IsNumber(word)
-            ? [word]
-            : Spelled(word)
-                .SelectMany(Meanings)
-                .Concat(
-                    word.Length >= ShortestRespelled
-                    && !Lexicon.Forms.ContainsKey(word)
-                    && Lexicon.Unaccented.TryGetValue(word, out var meant)
-                        ? [meant]
-                        : []
-                )
-                .SelectMany(it => Folding.Of(it).Select(folded => Plain + folded).Prepend(it))
-                .Distinct();
+    public static IEnumerable<string> OfText(string word)
+    {
+        if (IsNumber(word))
+        {
+            return [word];
+        }
+
+        var forms = Spelled(word).SelectMany(Meanings);
+        if (
+            word.Length >= ShortestRespelled
+            && !Lexicon.Forms.ContainsKey(word)
+            && Lexicon.Unaccented.TryGetValue(word, out var meant)
+        )
+        {
+            forms = forms.Append(meant);
+        }
+
+        return forms.SelectMany(it => Folding.Of(it).Select(folded => Plain + folded).Prepend(it)).Distinct();
+    }
 
     /// <summary>The forms that match a search word. A compound matches as a whole, not by its parts.</summary>
     public static IEnumerable<string> OfQuery(string word) =>
-        IsNumber(word)
-            ? [word]
-            : Spelled(word)
-                .SelectMany(it =>
-                {
-                    var whole = Wholes(it, Compounds.Of(it));
-                    return !Folding.IsPlain(it)
-                        ? whole.Concat(HalfTyped(it))
-                        :
-                        [
-                            .. whole,
-                            .. whole.Select(one => Plain + one),
-                            .. Folding.HasPairs(it) ? [Plain + it] : Array.Empty<string>(),
-                            .. Meant(it),
-                        ];
-                })
-                .Distinct();
+        IsNumber(word) ? [word] : Spelled(word).SelectMany(QueryForms).Distinct();
+
+    private static IEnumerable<string> QueryForms(string word)
+    {
+        var whole = Wholes(word, Compounds.Of(word));
+        if (!Folding.IsPlain(word))
+        {
+            return whole.Concat(HalfTyped(word));
+        }
+
+        return
+        [
+            .. whole,
+            .. whole.Select(one => Plain + one),
+            .. Folding.HasPairs(word) ? [Plain + word] : Array.Empty<string>(),
+            .. Meant(word),
+        ];
+    }
 
     /// <summary>The meaning of a word in plain spelling: a known word, or a compound that can only be split this way.</summary>
-    private static IEnumerable<string> Meant(string word) =>
-        Lexicon.Unaccented.TryGetValue(word, out var known) ? [known]
-        : IsKnown(word) || Compounds.OfTyped(word) is not { IsEmpty: false } parts ? []
-        : [string.Concat(parts)];
+    private static IEnumerable<string> Meant(string word)
+    {
+        if (Lexicon.Unaccented.TryGetValue(word, out var known))
+        {
+            return [known];
+        }
+
+        if (IsKnown(word) || Compounds.OfTyped(word) is not { IsEmpty: false } parts)
+        {
+            return [];
+        }
+
+        return [string.Concat(parts)];
+    }
 
     /// <summary>The same for a word in which some letters are plain (<c>årsmote</c>), or if the text has the plain spelling.</summary>
     private static IEnumerable<string> HalfTyped(string word) =>
@@ -69,14 +85,27 @@ internal static class WordForms
     private static bool IsKnown(string word) => Lexicon.Forms.ContainsKey(word) || !Compounds.Of(word).IsEmpty;
 
     /// <summary>The word as written, and with Norwegian letters for foreign ones: <c>möte</c>, <c>idé</c>.</summary>
-    private static IEnumerable<string> Spelled(string word) =>
-        Folding.IsPlain(word) || Folding.Norwegian(word) is var usual && usual == word ? [word] : [word, usual];
+    private static IEnumerable<string> Spelled(string word)
+    {
+        if (Folding.IsPlain(word))
+        {
+            return [word];
+        }
+
+        var norwegian = Folding.Norwegian(word);
+        return norwegian == word ? [word] : [word, norwegian];
+    }
 
     /// <summary>A part of a compound without its linking letter, where that is clear: <c>barne</c> is barn, but <c>hytte</c> may be either.</summary>
-    private static string[] Unlinked(string part) =>
-        part.Length <= ShortestStem || part[^1] is not ('s' or 'e') || Lexicon.Forms.ContainsKey(part) ? [part]
-        : Lexicon.Forms.ContainsKey(part[..^1]) ? [part[..^1]]
-        : [part, part[..^1]];
+    private static string[] Unlinked(string part)
+    {
+        if (part.Length <= ShortestStem || part[^1] is not ('s' or 'e') || Lexicon.Forms.ContainsKey(part))
+        {
+            return [part];
+        }
+
+        return Lexicon.Forms.ContainsKey(part[..^1]) ? [part[..^1]] : [part, part[..^1]];
+    }
 
     /// <summary>The plain spellings under which a text may contain the search word.</summary>
     public static IEnumerable<string> Spellings(string word) => word.Length < ShortestRespelled ? [] : Folding.Of(word);
@@ -90,24 +119,39 @@ internal static class WordForms
     private static IEnumerable<string> Meanings(string word)
     {
         var parts = Compounds.Of(word);
-        return Wholes(word, parts)
-            .Concat(
-                !parts.IsEmpty ? Stretches(parts)
-                : Lexicon.Forms.TryGetValue(word, out var known) ? Stretches(Compounds.Within(known))
-                : Guessed(word)
-            );
+        var wholes = Wholes(word, parts);
+        if (!parts.IsEmpty)
+        {
+            return wholes.Concat(Stretches(parts));
+        }
+
+        if (Lexicon.Forms.TryGetValue(word, out var known))
+        {
+            return wholes.Concat(Stretches(Compounds.Within(known)));
+        }
+
+        return wholes.Concat(Guessed(word));
     }
 
     /// <summary>
     /// The forms of a whole word. Rules cannot tell whether a short stem ends in e (<c>kaker</c> of <c>kake</c>, but <c>biler</c> of <c>bil</c>), so it gets
     /// both forms.
     /// </summary>
-    private static ImmutableArray<string> Wholes(string word, ImmutableArray<string> parts) =>
-        Lexicon.Forms.TryGetValue(word, out var known) ? [known]
-        : !parts.IsEmpty ? [string.Concat(parts)]
-        : WordStems.Of(word) is var stem && stem.Length == ShortestStem && stem.Length < word.Length
-            ? [stem, $"{stem}e"]
-        : [stem];
+    private static ImmutableArray<string> Wholes(string word, ImmutableArray<string> parts)
+    {
+        if (Lexicon.Forms.TryGetValue(word, out var known))
+        {
+            return [known];
+        }
+
+        if (!parts.IsEmpty)
+        {
+            return [string.Concat(parts)];
+        }
+
+        var stem = WordStems.Of(word);
+        return stem.Length == ShortestStem && stem.Length < word.Length ? [stem, $"{stem}e"] : [stem];
+    }
 
     /// <summary>The meanings of the parts of a compound that is not fully in the lexicon.</summary>
     private static IEnumerable<string> Guessed(string word)
@@ -117,9 +161,9 @@ internal static class WordForms
             from count in Enumerable.Range(1, parts.Length - start)
             where count < parts.Length
             let part = string.Concat(parts.AsSpan(start, count))
-            from it in start + count < parts.Length ? Unlinked(part) : [part]
-            where !IsStopWord(it)
-            from meaning in Wholes(it, count == 1 ? [] : Compounds.Of(it))
+            from unlinked in start + count < parts.Length ? Unlinked(part) : [part]
+            where !IsStopWord(unlinked)
+            from meaning in Wholes(unlinked, count == 1 ? [] : Compounds.Of(unlinked))
             select meaning;
     }
 

@@ -63,11 +63,10 @@ public sealed class ApiPatches : IIncrementalGenerator
         var attributes = property
             .GetAttributes()
             .Select(it => $"[{(IsRemovable(property) ? AllowingEmpty(it) : Copy(it))}]");
+        var type = property.Type.ToDisplayString().TrimEnd('?');
         return $$"""
             {{(comment.Length == 0 ? "" : $"/// <summary>{comment}</summary>")}}
-            {{string.Concat(attributes)}} public {{property.Type.ToDisplayString().TrimEnd(
-                '?'
-            )}}? {{property.Name}} { get; init; }
+            {{string.Concat(attributes)}} public {{type}}? {{property.Name}} { get; init; }
             """;
     }
 

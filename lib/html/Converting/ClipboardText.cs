@@ -29,13 +29,12 @@ internal static partial class ClipboardText
         foreach (var typed in text.Blocks.Select(it => AsTyped(it, HeadingMark(it, levels))))
         {
             var isItem = Item().IsMatch(typed);
-            markdown
-                .Append(
-                    markdown.Length == 0 ? ""
-                    : isItem && wasItem ? "\n"
-                    : "\n\n"
-                )
-                .Append(typed);
+            if (markdown.Length > 0)
+            {
+                markdown.Append(isItem && wasItem ? "\n" : "\n\n");
+            }
+
+            markdown.Append(typed);
             wasItem = isItem;
         }
 

@@ -21,26 +21,29 @@ internal static partial class Contacts
         {
             "callto" => "tel",
             "smsto" => "sms",
-            var it => it,
+            var other => other,
         };
-        var to = Uri.UnescapeDataString(match.Groups["to"].Value)
+        var recipients = Uri.UnescapeDataString(match.Groups["to"].Value)
             .Split([',', ';'])
             .Select(it => scheme == "mailto" ? Mailbox(it) : Number(it))
             .OfType<string>()
             .ToArray();
-        var given = match
+        var parameters = match
             .Groups["rest"]
             .Value.Split(['?', '&', ';'], StringSplitOptions.RemoveEmptyEntries)
             .Select(it => it.Split('=', 2))
-            .Where(it =>
-                it is [var name, { Length: > 0 }]
-                && (name.ToLowerInvariant() is "body" || (scheme == "mailto" && name.ToLowerInvariant() is "subject"))
-            )
+            .Where(it => it is [var name, { Length: > 0 }] && IsKept(name.ToLowerInvariant()))
             .Select(it => $"{it[0].ToLowerInvariant()}={Uri.EscapeDataString(Uri.UnescapeDataString(it[1]))}")
             .ToArray();
-        return to.Length == 0
-            ? null
-            : $"{scheme}:{string.Join(',', to)}{(given.Length == 0 || scheme == "tel" ? "" : $"?{string.Join('&', given)}")}";
+        if (recipients.Length == 0)
+        {
+            return null;
+        }
+
+        var query = parameters.Length == 0 || scheme == "tel" ? "" : $"?{string.Join('&', parameters)}";
+        return $"{scheme}:{string.Join(',', recipients)}{query}";
+
+        bool IsKept(string parameter) => parameter == "body" || (scheme == "mailto" && parameter == "subject");
     }
 
     /// <summary>True for a plain e-mail address such as post@example.org.</summary>

@@ -56,7 +56,9 @@ internal static class EmphasisMarks
         var before = Before(characters, begin);
         if (before is { } same && characters[same] == mark + 1 && !isWithinTheSame)
         {
-            (characters[same], characters[begin]) = (InlineText.Nothing, InlineText.Nothing); // joins two adjacent emphases of the same kind
+            // Joins two adjacent emphases of the same kind.
+            characters[same] = InlineText.Nothing;
+            characters[begin] = InlineText.Nothing;
         }
         else if (
             isWithinTheSame
@@ -65,7 +67,8 @@ internal static class EmphasisMarks
             || IsMarkBesideLetter(characters, begin, end)
         )
         {
-            (characters[begin], characters[end]) = (InlineText.Nothing, InlineText.Nothing);
+            characters[begin] = InlineText.Nothing;
+            characters[end] = InlineText.Nothing;
         }
     }
 

@@ -24,9 +24,11 @@ internal sealed partial class HtmlPictures(Uri? at)
     /// <summary>The alternative texts, one block each, in order.</summary>
     public IReadOnlyList<TextBlock> Descriptions =>
         [
-            .. _descriptions.Select(it => new TextBlock(
-                it.Link is null ? Written(it.Text) : MarkdownSyntax.Link(MarkdownSyntax.Of(it.Text), it.Text, it.Link),
-                it.Text
+            .. _descriptions.Select(picture => new TextBlock(
+                picture.Link is null
+                    ? Written(picture.Text)
+                    : MarkdownSyntax.Link(MarkdownSyntax.Of(picture.Text), picture.Text, picture.Link),
+                picture.Text
             )),
         ];
 
@@ -87,13 +89,19 @@ internal sealed partial class HtmlPictures(Uri? at)
         return MarkdownSyntax.Line(written.Markdown());
     }
 
-    private static bool IsEmoji(IElement picture, string text, Uri? address) =>
-        text.Length is > 0 and <= LongestEmoji
-        && (
+    private static bool IsEmoji(IElement picture, string text, Uri? address)
+    {
+        if (text.Length is 0 or > LongestEmoji)
+        {
+            return false;
+        }
+
+        var isMarkedAsEmoji =
             picture.ClassList.Any(it => it is "emoji" or "wp-smiley" or "emoticon" or "smiley")
-            || (address is not null && EmojiAddress().IsMatch(address.AbsolutePath))
-            || (!text.Any(char.IsLetterOrDigit) && text.Any(it => char.IsSurrogate(it) || char.IsSymbol(it)))
-        );
+            || (address is not null && EmojiAddress().IsMatch(address.AbsolutePath));
+        return isMarkedAsEmoji
+            || (!text.Any(char.IsLetterOrDigit) && text.Any(it => char.IsSurrogate(it) || char.IsSymbol(it)));
+    }
 
     private static bool IsPixel(IElement picture, Uri? address) =>
         IsTiny(picture.GetAttribute("width"))

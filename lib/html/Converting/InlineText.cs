@@ -209,14 +209,19 @@ internal sealed class InlineText
         return markdown;
     }
 
-    private static string Written(char mark) =>
-        mark == '\n'
-            ? "\\\n"
-            : (InlineMark)(mark & ~1) switch
-            {
-                InlineMark.Bold => "**",
-                InlineMark.Italic => "*",
-                InlineMark.Struck => "~~",
-                _ => "",
-            };
+    private static string Written(char mark)
+    {
+        if (mark == '\n')
+        {
+            return "\\\n";
+        }
+
+        return (InlineMark)(mark & ~1) switch
+        {
+            InlineMark.Bold => "**",
+            InlineMark.Italic => "*",
+            InlineMark.Struck => "~~",
+            _ => "",
+        };
+    }
 }

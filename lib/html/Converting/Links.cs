@@ -51,21 +51,34 @@ internal static class Links
     public static string? Target(string? reference, Uri? at)
     {
         var completed = Completed(reference?.Trim() ?? "");
-        return completed.Length == 0
-            ? null
-            : Contacts.Of(completed)
-                ?? (
-                    Uri.TryCreate(at, completed, out var uri) || Uri.TryCreate(completed, UriKind.Absolute, out uri)
-                        ? Clean(uri.IsAbsoluteUri ? uri.AbsoluteUri : null)
-                        : null
-                );
+        if (completed.Length == 0)
+        {
+            return null;
+        }
+
+        if (Contacts.Of(completed) is { } contact)
+        {
+            return contact;
+        }
+
+        if (!Uri.TryCreate(at, completed, out var uri) && !Uri.TryCreate(completed, UriKind.Absolute, out uri))
+        {
+            return null;
+        }
+
+        return Clean(uri.IsAbsoluteUri ? uri.AbsoluteUri : null);
     }
 
     /// <summary>Adds the scheme that people leave out: http:// before www, mailto: before an e-mail address.</summary>
-    public static string Completed(string address) =>
-        address.StartsWith("www.", StringComparison.OrdinalIgnoreCase) ? $"http://{address}"
-        : Contacts.IsMailbox(address) ? $"mailto:{address}"
-        : address;
+    public static string Completed(string address)
+    {
+        if (address.StartsWith("www.", StringComparison.OrdinalIgnoreCase))
+        {
+            return $"http://{address}";
+        }
+
+        return Contacts.IsMailbox(address) ? $"mailto:{address}" : address;
+    }
 
     /// <summary>True for links that share the text on social media.</summary>
     public static bool IsShareButton(string? reference) =>
@@ -90,11 +103,9 @@ internal static class Links
             ("www.linkedin.com" or "linkedin.com", "/sharearticle" or "/cws/share" or "/sharing/share-offsite/") =>
                 true,
             ("pinterest.com" or "www.pinterest.com", "/pin/create/button/" or "/pin/create/link/") => true,
-
-            ("api.whatsapp.com", "/send")
-            or
-            ("t.me" or "telegram.me", "/share/url")
-            or ("bsky.app", "/intent/compose") => true,
+            ("api.whatsapp.com", "/send") => true,
+            ("t.me" or "telegram.me", "/share/url") => true,
+            ("bsky.app", "/intent/compose") => true,
             ("getpocket.com" or "www.reddit.com" or "reddit.com", "/save" or "/edit" or "/submit") => true,
             _ => false,
         };

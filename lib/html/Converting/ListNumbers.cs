@@ -28,15 +28,13 @@ internal sealed class ListNumbers
         return $"{number.ToString(CultureInfo.InvariantCulture)}{delimiter} ";
     }
 
-    private static int? Number(IElement element, string attribute) =>
-        int.TryParse(
-            element.GetAttribute(attribute)?.Trim(),
-            NumberStyles.AllowLeadingSign,
-            CultureInfo.InvariantCulture,
-            out var number
-        )
+    private static int? Number(IElement element, string attribute)
+    {
+        var text = element.GetAttribute(attribute)?.Trim();
+        return int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
             ? Math.Clamp(number, 0, Largest)
             : null;
+    }
 
     /// <summary>Counts the items of a list, up or down.</summary>
     internal sealed class Numbering(ListNumbers all, IElement list, string prefix)

@@ -256,7 +256,9 @@ internal sealed partial class MarkdownText(Uri? at)
         _openItems = new();
         Children(element, depth);
         End();
-        (_prefix, _mark, _openItems) = (outer, null, outerItems);
+        _prefix = outer;
+        _mark = null;
+        _openItems = outerItems;
     }
 
     /// <summary>Marks emphasis, unless it continues in another block, which Markdown does not support.</summary>
@@ -378,10 +380,12 @@ internal sealed partial class MarkdownText(Uri? at)
 
     private void Add(string[] lines, string plain)
     {
-        var first =
-            _mark is null ? _prefix
-            : _mark == "### " ? _prefix + _mark
-            : _mark;
+        var first = _mark switch
+        {
+            null => _prefix,
+            "### " => _prefix + _mark,
+            _ => _mark,
+        };
         _blocks.Add(
             new(first + string.Join($"\n{_prefix}", lines), plain)
             {

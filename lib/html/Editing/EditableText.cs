@@ -22,7 +22,11 @@ public sealed partial class EditableText
     /// <summary>The parts, in order and without the empty lines between them.</summary>
     private readonly ImmutableArray<(Range Place, string Html)> parts;
 
-    private EditableText(string written) => (this.written, parts) = (written, Parts(written));
+    private EditableText(string written)
+    {
+        this.written = written;
+        parts = Parts(written);
+    }
 
     /// <summary>Each part as it looks, as sanitised HTML.</summary>
     public IEnumerable<string> Html => parts.Select(it => it.Html);
@@ -35,29 +39,40 @@ public sealed partial class EditableText
     /// <param name="longest">It stops as soon as the text is longer than this, and returns what it has.</param>
     public string With(IEnumerable<EditedPart> edited, int longest = int.MaxValue)
     {
+        const int newPart = int.MinValue; // no part's number follows it
         StringBuilder text = new();
         var last = -1;
         foreach (var part in edited.TakeWhile(_ => text.Length <= longest))
         {
             if (part.Number is { } number && number >= 0 && number < parts.Length)
             {
-                // The empty lines between two parts belong to them.
-                text.Append(
-                        number == last + 1 ? written[(last < 0 ? 0 : parts[last].Place.End)..parts[number].Place.Start]
-                        : text.Length == 0 ? ""
-                        : "\n\n"
-                    )
-                    .Append(written[parts[number].Place]);
+                if (number == last + 1)
+                {
+                    // The empty lines between two parts belong to them.
+                    var gapStart = last < 0 ? 0 : parts[last].Place.End;
+                    text.Append(written[gapStart..parts[number].Place.Start]);
+                }
+                else if (text.Length > 0)
+                {
+                    text.Append("\n\n");
+                }
+
+                text.Append(written[parts[number].Place]);
                 last = number;
             }
             else if (part.Html is { } html && Markdown(html) is { Length: > 0 } markdown)
             {
                 text.Append(text.Length == 0 ? "" : "\n\n").Append(markdown);
-                last = int.MinValue;
+                last = newPart;
             }
         }
 
-        return text.Append(last >= 0 && last == parts.Length - 1 ? written[parts[last].Place.End..] : "").ToString();
+        if (last >= 0 && last == parts.Length - 1)
+        {
+            text.Append(written[parts[last].Place.End..]);
+        }
+
+        return text.ToString();
     }
 
     private static string Markdown(string html)

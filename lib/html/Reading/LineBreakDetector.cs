@@ -41,7 +41,7 @@ internal sealed class LineBreakDetector(string source)
             .Select(it => (Ended: _lines[it.Line].Trim(), Next: _lines[it.Line + 1]))
             .ToArray();
         var width = pairs.Select(it => Math.Max(it.Ended.Length, it.Next.Trim().Length)).DefaultIfEmpty().Max();
-        var goOn = pairs.Count(it => GoesOn(it.Next));
+        var goOn = pairs.Count(it => ContinuesSentence(it.Next));
         return (isItem && goOn == pairs.Length && pairs.All(it => it.Next.StartsWith(' ')))
             || (
                 width is >= NarrowestWrap and <= WidestWrap
@@ -51,8 +51,7 @@ internal sealed class LineBreakDetector(string source)
     }
 
     /// <summary>True if a line starts in the middle of a sentence.</summary>
-    private static bool GoesOn(string line) =>
-        line.FirstOrDefault(char.IsLetterOrDigit) is var first && char.IsLower(first);
+    private static bool ContinuesSentence(string line) => char.IsLower(line.FirstOrDefault(char.IsLetterOrDigit));
 
     private static int FirstWord(string line) =>
         line.IndexOf(' ', StringComparison.Ordinal) is >= 0 and var end ? end : line.Length;

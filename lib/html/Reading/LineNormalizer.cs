@@ -49,10 +49,12 @@ internal sealed partial class LineNormalizer
         var line = _lines[at];
         if (_fence is not null)
         {
-            _fence =
-                line.Trim(' ', '\t', '>') is var end && end.Length >= _fence.Length && end.All(it => it == '`')
-                    ? null
-                    : _fence;
+            var marks = line.Trim(' ', '\t', '>');
+            if (marks.Length >= _fence.Length && marks.All(it => it == '`'))
+            {
+                _fence = null;
+            }
+
             _written.Add(line);
         }
         else if (Fence().Match(line) is { Success: true } opening)
@@ -76,13 +78,8 @@ internal sealed partial class LineNormalizer
     private bool UnderlinesAHeading(int at)
     {
         var line = _lines[at].AsSpan().Trim();
-        if (
-            at == 0
-            || line.Length < 3
-            || line[0] is not ('=' or '-')
-            || line.ContainsAnyExcept(line[0])
-            || (at > 1 && !string.IsNullOrWhiteSpace(_lines[at - 2]))
-        )
+        var isUnderline = line.Length >= 3 && line[0] is '=' or '-' && !line.ContainsAnyExcept(line[0]);
+        if (at == 0 || !isUnderline || (at > 1 && !string.IsNullOrWhiteSpace(_lines[at - 2])))
         {
             return false;
         }
@@ -128,14 +125,15 @@ internal sealed partial class LineNormalizer
             _list = null;
         }
 
-        var isFurther = _list is not null && (indent >= 2 || (at > 0 && !string.IsNullOrWhiteSpace(_lines[at - 1])));
-        _list = isFurther ? _list : null;
-        return Plain(
-            isFurther ? Indented(line, indent)
-                : indent < CodeIndent ? line
-                : line.TrimStart(),
-            at
-        );
+        var continuesItem =
+            _list is not null && (indent >= 2 || (at > 0 && !string.IsNullOrWhiteSpace(_lines[at - 1])));
+        if (continuesItem)
+        {
+            return Plain(Indented(line, indent), at);
+        }
+
+        _list = null;
+        return Plain(indent < CodeIndent ? line : line.TrimStart(), at);
     }
 
     /// <summary>True if a line directly below a list item starts a new paragraph. Markdown would append it to the item.</summary>
@@ -149,12 +147,20 @@ internal sealed partial class LineNormalizer
         _listIndent < CodeIndent ? line : new string(' ', Math.Max(0, indent - _listIndent)) + line.TrimStart();
 
     /// <summary>Escapes marks that are used as plain text.</summary>
-    private string Plain(string line, int at) =>
-        MoreThan().IsMatch(line) && !IsQuoted(at - 1) && !IsQuoted(at + 1)
-            ? line.Replace(">", @"\>", StringComparison.Ordinal)
-        : Tildes().IsMatch(line) ? line.Replace("~", @"\~", StringComparison.Ordinal)
-        : _definitions.IsText(line) ? line.Insert(line.IndexOf('[', StringComparison.Ordinal), @"\")
-        : line;
+    private string Plain(string line, int at)
+    {
+        if (MoreThan().IsMatch(line) && !IsQuoted(at - 1) && !IsQuoted(at + 1))
+        {
+            return line.Replace(">", @"\>", StringComparison.Ordinal);
+        }
+
+        if (Tildes().IsMatch(line))
+        {
+            return line.Replace("~", @"\~", StringComparison.Ordinal);
+        }
+
+        return _definitions.IsText(line) ? line.Insert(line.IndexOf('[', StringComparison.Ordinal), @"\") : line;
+    }
 
     private bool IsQuoted(int at) =>
         at >= 0

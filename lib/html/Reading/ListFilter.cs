@@ -47,21 +47,27 @@ internal sealed partial class ListFilter(string source)
     private bool IsList(ListBlock list)
     {
         var items = list.OfType<ListItemBlock>().ToArray();
-        return list.IsOrdered
-            ? items.Length > 1
-                && !items.Any(it => Date().IsMatch(source, it.Span.Start))
-                && items
-                    .Select(
-                        (it, index) =>
-                            Marker(it)[..^1] == (items[0].Order + index).ToString(CultureInfo.InvariantCulture)
-                    )
-                    .All(it => it)
-            : !(list.BulletType == '+' && items.Any(it => Sum().IsMatch(source, it.Span.Start)))
-                && !(list.BulletType == '*' && items.Length == 1 && FootnoteBefore(list.Span.Start));
+        if (list.IsOrdered)
+        {
+            return items.Length > 1 && !items.Any(it => Date().IsMatch(source, it.Span.Start)) && AreConsecutive(items);
+        }
+
+        var isSum = list.BulletType == '+' && items.Any(it => Sum().IsMatch(source, it.Span.Start));
+        var isFootnote = list.BulletType == '*' && items.Length == 1 && FootnoteBefore(list.Span.Start);
+        return !isSum && !isFootnote;
     }
 
-    private bool FootnoteBefore(int at) =>
-        (_firstFootnote ??= FootnoteMark().Match(source) is { Success: true } match ? match.Index : int.MaxValue) < at;
+    private bool AreConsecutive(ListItemBlock[] items)
+    {
+        var expected = items.Select((_, index) => (items[0].Order + index).ToString(CultureInfo.InvariantCulture));
+        return items.Select(it => Marker(it)[..^1]).SequenceEqual(expected);
+    }
+
+    private bool FootnoteBefore(int at)
+    {
+        _firstFootnote ??= FootnoteMark().Match(source) is { Success: true } match ? match.Index : int.MaxValue;
+        return _firstFootnote < at;
+    }
 
     /// <summary>Returns the typed number or bullet of an item.</summary>
     private string Marker(ListItemBlock item) => TypedMarker().Match(source, item.Span.Start).Value;

@@ -11,11 +11,15 @@ internal sealed partial record ListMarker(bool IsWord, int Level, string Text)
     private static readonly ListMarker markdown = new(false, 0, "");
 
     /// <summary>Parses a line; null if it is not a list item.</summary>
-    public static ListMarker? Of(string line) =>
-        Word().Match(line) is { Success: true } match
-            ? new(true, LevelOf(match.Groups["bullet"].ValueSpan[0]), line[match.Length..])
-        : Markdown().IsMatch(line) || Numbered().IsMatch(line) ? markdown
-        : null;
+    public static ListMarker? Of(string line)
+    {
+        if (Word().Match(line) is { Success: true } match)
+        {
+            return new(true, LevelOf(match.Groups["bullet"].ValueSpan[0]), line[match.Length..]);
+        }
+
+        return Markdown().IsMatch(line) || Numbered().IsMatch(line) ? markdown : null;
+    }
 
     /// <summary>The text after the bullet of a line that is known to be in a list; null if it has none.</summary>
     public static string? AfterBullet(string line) =>

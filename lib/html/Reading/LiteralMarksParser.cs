@@ -80,29 +80,27 @@ internal sealed class LiteralMarksParser : InlineParser
             to++;
         }
 
-        var isIndex =
-            to > from + 1
-            && to <= slice.End
-            && text[to] == mark
-            && from > slice.Start - 1
-            && from > 0
-            && (
-                mark == '^'
-                    ? char.IsLetterOrDigit(text[from - 1]) || text[from - 1] == ')'
-                    : char.IsLetter(text[from - 1])
-            );
-        LiteralInline words = new(
-            isIndex ? new StringSlice(text, from + 1, to - 1) : new StringSlice(text, from, from)
-        );
-        processor.Inline = isIndex
-            ? new EmphasisInline
+        var isClosed = to > from + 1 && to <= slice.End && text[to] == mark;
+        if (isClosed && from > 0 && CanHaveIndex(text[from - 1], mark))
+        {
+            EmphasisInline index = new()
             {
                 DelimiterChar = mark,
                 DelimiterCount = 1,
                 IsClosed = true,
-            }.AppendChild(words)
-            : words;
-        slice.Start = isIndex ? to + 1 : from + 1;
+            };
+            processor.Inline = index.AppendChild(new LiteralInline(new StringSlice(text, from + 1, to - 1)));
+            slice.Start = to + 1;
+        }
+        else
+        {
+            processor.Inline = new LiteralInline(new StringSlice(text, from, from));
+            slice.Start = from + 1;
+        }
+
         return true;
     }
+
+    private static bool CanHaveIndex(char before, char mark) =>
+        mark == '^' ? char.IsLetterOrDigit(before) || before == ')' : char.IsLetter(before);
 }

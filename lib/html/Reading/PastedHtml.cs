@@ -37,29 +37,34 @@ internal static partial class PastedHtml
     /// <summary>Returns the length of the tag at a position; 0 if there is none.</summary>
     public static int TagAt(string text, int at, int end)
     {
-        var tag = Tag().Match(text, at, Math.Min(end + 1 - at, Furthest));
-        return !tag.Success ? 0
-            : !tag.Groups["pair"].Success ? tag.Length
-            : tag.Groups["end"].Success
-                ? text.AsSpan(Math.Max(0, at - Furthest), at - Math.Max(0, at - Furthest))
-                        .Contains($"<{tag.Groups["pair"].Value}", StringComparison.OrdinalIgnoreCase)
-                        ? tag.Length
-                    : 0
-            : text.AsSpan(at, Math.Min(end + 1 - at, Furthest))
-                .Contains($"</{tag.Groups["pair"].Value}", StringComparison.OrdinalIgnoreCase)
-                ? tag.Length
-            : 0;
+        var lengthAhead = Math.Min(end + 1 - at, Furthest);
+        var tag = Tag().Match(text, at, lengthAhead);
+        if (!tag.Success)
+        {
+            return 0;
+        }
+
+        if (tag.Groups["pair"] is not { Success: true } name)
+        {
+            return tag.Length;
+        }
+
+        var isEndTag = tag.Groups["end"].Success;
+        var counterpart = isEndTag ? $"<{name.Value}" : $"</{name.Value}";
+        var nearby = isEndTag ? text.AsSpan(Math.Max(0, at - Furthest)..at) : text.AsSpan(at, lengthAhead);
+        return nearby.Contains(counterpart, StringComparison.OrdinalIgnoreCase) ? tag.Length : 0;
     }
 
     private static string Without(string text, string opening, string closing)
     {
         StringBuilder? rest = null;
         var from = 0;
-        for (var at = 0; (at = text.IndexOf(opening, at, StringComparison.OrdinalIgnoreCase)) >= 0; )
+        var searchFrom = 0;
+        while (text.IndexOf(opening, searchFrom, StringComparison.OrdinalIgnoreCase) is >= 0 and var at)
         {
             if (at > 0 && text[at - 1] is '\\' or '`')
             {
-                at++;
+                searchFrom = at + 1;
                 continue;
             }
 
@@ -69,8 +74,10 @@ internal static partial class PastedHtml
                 break;
             }
 
-            (rest ??= new()).Append(text, from, at - from);
-            from = at = end + closing.Length;
+            rest ??= new();
+            rest.Append(text, from, at - from);
+            from = end + closing.Length;
+            searchFrom = from;
         }
 
         return rest is null ? text : rest.Append(text, from, text.Length - from).ToString();

@@ -27,28 +27,33 @@ internal sealed class PlainTextRenderer
 
     public static string Of(string safeHtml)
     {
-        PlainTextRenderer words = new();
+        PlainTextRenderer renderer = new();
         for (var at = 0; at < safeHtml.Length; )
         {
             var isTag = safeHtml[at] == '<';
             var end = safeHtml.IndexOf(isTag ? '>' : '<', at);
-            end =
-                end < 0 ? safeHtml.Length
-                : isTag ? end + 1
-                : end;
+            if (end < 0)
+            {
+                end = safeHtml.Length;
+            }
+            else if (isTag)
+            {
+                end++;
+            }
+
             if (isTag)
             {
-                words.Tag(safeHtml.AsSpan(at + 1, end - at - 2));
+                renderer.Tag(safeHtml.AsSpan(at + 1, end - at - 2));
             }
             else
             {
-                words.Say(ShiftedDigits.Of(WebUtility.HtmlDecode(safeHtml[at..end]), words._shift));
+                renderer.Append(ShiftedDigits.Of(WebUtility.HtmlDecode(safeHtml[at..end]), renderer._shift));
             }
 
             at = end;
         }
 
-        return words._text.ToString();
+        return renderer._text.ToString();
     }
 
     private void Tag(ReadOnlySpan<char> tag)
@@ -87,35 +92,23 @@ internal sealed class PlainTextRenderer
                 Line();
                 if (_lists.TryPop(out var number))
                 {
-                    Say(number is { } it ? string.Create(CultureInfo.InvariantCulture, $"{it}. ") : "");
+                    Append(number is { } ordinal ? string.Create(CultureInfo.InvariantCulture, $"{ordinal}. ") : "");
                     _lists.Push(number + 1);
                     _item = _text.Length;
                 }
 
                 break;
             case "/td" or "/th":
-                Say(" ");
+                Append(" ");
                 break;
-            case "br"
-            or "hr"
-            or "/p"
-            or "/li"
-            or "/tr"
-            or "/pre"
-            or "/dt"
-            or "/dd"
-            or "/blockquote"
-            or ['/', 'h', _]
-            or "p"
-            or "table"
-            or "pre"
-            or "blockquote":
+            case "br" or "hr" or "p" or "table" or "pre" or "blockquote":
+            case "/p" or "/li" or "/tr" or "/pre" or "/dt" or "/dd" or "/blockquote" or ['/', 'h', _]:
                 Line();
                 break;
         }
     }
 
-    private void Say(string words)
+    private void Append(string words)
     {
         if (_struckOut == 0)
         {

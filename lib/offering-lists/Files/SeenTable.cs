@@ -61,15 +61,26 @@ internal sealed class SeenTable(string name)
         }
 
         characters += cells.Sum(it => (long)it.Length);
-        Exceeded ??=
-            rows.Count >= ListText.MostRows ? ListFileError.TooManyRows
-            : characters > MostCharacters ? ListFileError.TooMuchText
-            : width > MostColumns ? ListFileError.TooManyColumns
-            : null;
+        Exceeded ??= CheckLimits(width);
         if (rows.Count < ListText.MostRows && characters <= MostCharacters)
         {
             rows.Add((number, cells[..Math.Min(Array.FindLastIndex(cells, it => it.Length > 0) + 1, MostColumns)]));
         }
+    }
+
+    private ListFileError? CheckLimits(int width)
+    {
+        if (rows.Count >= ListText.MostRows)
+        {
+            return ListFileError.TooManyRows;
+        }
+
+        if (characters > MostCharacters)
+        {
+            return ListFileError.TooMuchText;
+        }
+
+        return width > MostColumns ? ListFileError.TooManyColumns : null;
     }
 
     public void HideRow(int number, IEnumerable<string> cells)

@@ -23,27 +23,28 @@ internal static class TextFiles
         }
 
         var beginning = file.AsSpan(0, Math.Min(file.Length, 1000));
-        if (beginning.Count((byte)0) is var zeros && zeros > 0 && zeros * 4 < beginning.Length)
+        var zeros = beginning.Count((byte)0);
+        if (zeros > 0 && zeros * 4 < beginning.Length)
         {
             file = [.. file.Where(it => it != 0)]; // exports of fixed width fill texts with them
         }
         else if (zeros > 0)
         {
             // Latin letters have a zero in each unit: first or second.
-            var isBig = file.Length > 1 && file[0] == 0;
+            var isBigEndian = file.Length > 1 && file[0] == 0;
             return file.Length % 2 == 0
                 ? Checked(() =>
-                    new UnicodeEncoding(isBig, byteOrderMark: false, throwOnInvalidBytes: true).GetString(file)
+                    new UnicodeEncoding(isBigEndian, byteOrderMark: false, throwOnInvalidBytes: true).GetString(file)
                 )
                 : null;
         }
 
-        return
-            file
-                is [(byte)'%', (byte)'P', (byte)'D', (byte)'F', ..]
-                    or [(byte)'{', (byte)'\\', (byte)'r', (byte)'t', (byte)'f', ..]
-            ? null
-            : Checked(() => strict.GetString(file)) ?? Likeliest(file);
+        if (file.AsSpan().StartsWith("%PDF"u8) || file.AsSpan().StartsWith(@"{\rtf"u8))
+        {
+            return null;
+        }
+
+        return Checked(() => strict.GetString(file)) ?? Likeliest(file);
     }
 
     /// <summary>Decodes older encodings, and UTF-8 with a broken character, which the row then asks about.</summary>
@@ -53,21 +54,26 @@ internal static class TextFiles
             .Select(it => CodePagesEncodingProvider.Instance.GetEncoding(it)!)
             .Append(Encoding.UTF8)
             .Select(it => it.GetString(file));
-        var best = texts.MaxBy(it =>
-            it.Sum(letter =>
-                letter < 128 ? 0
-                : UsualLetters.Contains(letter, StringComparison.Ordinal) ? 1
-                : -1
-            )
-        )!;
+        var best = texts.MaxBy(it => it.Sum(Score))!;
         return best.Any(it => char.IsControl(it) && !char.IsWhiteSpace(it)) ? null : best;
+    }
+
+    private static int Score(char letter)
+    {
+        if (char.IsAscii(letter))
+        {
+            return 0;
+        }
+
+        return UsualLetters.Contains(letter, StringComparison.Ordinal) ? 1 : -1;
     }
 
     private static string? Checked(Func<string> decode)
     {
         try
         {
-            return decode() is var text && text.Any(it => it is '\0' or '\uFFFD') ? null : text;
+            var text = decode();
+            return text.Any(it => it is '\0' or '\uFFFD') ? null : text;
         }
         catch (DecoderFallbackException)
         {

@@ -55,10 +55,10 @@ internal static class XmlWalking
     }
 
     public static int? Number(this XmlReader xml, string name) =>
-        int.TryParse(xml.Attribute(name), CultureInfo.InvariantCulture, out var it) ? it : null;
+        int.TryParse(xml.Attribute(name), CultureInfo.InvariantCulture, out var number) ? number : null;
 
     public static bool IsZero(this XmlReader xml, string name) =>
-        double.TryParse(xml.Attribute(name), CultureInfo.InvariantCulture, out var it) && it == 0;
+        double.TryParse(xml.Attribute(name), CultureInfo.InvariantCulture, out var number) && number == 0;
 
     public static bool Flag(this XmlReader xml, string name) => xml.Attribute(name) is "1" or "true";
 

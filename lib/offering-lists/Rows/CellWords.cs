@@ -73,13 +73,28 @@ internal static partial class CellWords
 
     public static OfferingKind KindOf(string text)
     {
-        bool Says(params string[] some) => some.Any(it => text.Contains(it, StringComparison.OrdinalIgnoreCase));
-        return Says("selvhjelp", "sjølvhjelp") ? OfferingKind.SelfHelpGroup
-            : Says("likeperson", "likemann") ? OfferingKind.PeerSupport
-            : Says("recoverykontakt") ? OfferingKind.RecoveryContact
-            : Says("kurs") ? OfferingKind.Course
-            : Says("gruppe") ? OfferingKind.OpenGroup
-            : OfferingKind.DropIn;
+        bool Mentions(params string[] words) => words.Any(it => text.Contains(it, StringComparison.OrdinalIgnoreCase));
+        if (Mentions("selvhjelp", "sjølvhjelp"))
+        {
+            return OfferingKind.SelfHelpGroup;
+        }
+
+        if (Mentions("likeperson", "likemann"))
+        {
+            return OfferingKind.PeerSupport;
+        }
+
+        if (Mentions("recoverykontakt"))
+        {
+            return OfferingKind.RecoveryContact;
+        }
+
+        if (Mentions("kurs"))
+        {
+            return OfferingKind.Course;
+        }
+
+        return Mentions("gruppe") ? OfferingKind.OpenGroup : OfferingKind.DropIn;
     }
 
     /// <summary>The price as people read it; null if it is free. A number gets "kr", and other words stay as they are.</summary>

@@ -81,15 +81,36 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
         var isInHouse =
             address.Length == 0
             && (venue is null || Parts(venue).All(it => Room().IsMatch(it) || IsOnlyTown(it, there) || IsCentre(it)));
-        OfferingPlace found =
-            address.Length > 0 ? new(there, Short(venue, LongestVenue), Short(address, LongestAddress), [])
-            : isInHouse ? new(isHome ? Home : there, Short(venue, LongestVenue), isHome ? ownAddress : null, [])
-            : new(there, Venue: null, Short(venue, LongestAddress), Facilities: []);
-        remark ??=
-            isInHouse && isHome && ownAddress is not null ? new(RemarkKind.AddressOfCentre)
-            : named is null ? new(RemarkKind.TownOfCentre, there)
-            : null;
-        return new(found, null, remark is null ? [] : [remark]);
+        if (isInHouse && isHome && ownAddress is not null)
+        {
+            remark ??= new(RemarkKind.AddressOfCentre);
+        }
+        else if (named is null)
+        {
+            remark ??= new(RemarkKind.TownOfCentre, there);
+        }
+
+        return new(Location(), null, remark is null ? [] : [remark]);
+
+        OfferingPlace Location()
+        {
+            if (address.Length > 0)
+            {
+                return new(there, Short(venue, LongestVenue), Short(address, LongestAddress), Facilities: []);
+            }
+
+            if (isInHouse)
+            {
+                return new(
+                    isHome ? Home : there,
+                    Short(venue, LongestVenue),
+                    isHome ? ownAddress : null,
+                    Facilities: []
+                );
+            }
+
+            return new(there, Venue: null, Short(venue, LongestAddress), Facilities: []);
+        }
     }
 
     /// <summary>The town of a text that is meant to be one.</summary>
@@ -105,19 +126,23 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
 
         // The county stays in the name, and the postcode in the address: without them, it would be the first place of that name again.
         var county = County().Match(WithoutPostcode(text)).Groups["county"].Value;
-        var town = known.Names is [var only]
-            ? only
-            : known.Names.FirstOrDefault(it => Same(it, $"{known.Name}, {county}"))
-                ?? (
-                    postcode is not null && towns.ContainsKey(postcode)
-                        ? PostcodeIn(beside) == postcode
-                            ? known.Name
-                            : $"{postcode} {known.Name}"
-                        : county.Length == 0 && Home is { } home && Same(NameIn(home), known.Name)
-                            ? FullHome
-                            : null
-                );
+        var town = known.Names is [var only] ? only : ChooseNamesake();
         return (town, town is null ? new(Unclear.WhichTown, [known.Name, .. known.Names]) : null, null);
+
+        string? ChooseNamesake()
+        {
+            if (known.Names.FirstOrDefault(it => Same(it, $"{known.Name}, {county}")) is { } inCounty)
+            {
+                return inCounty;
+            }
+
+            if (postcode is not null && towns.ContainsKey(postcode))
+            {
+                return PostcodeIn(beside) == postcode ? known.Name : $"{postcode} {known.Name}";
+            }
+
+            return county.Length == 0 && Home is { } home && Same(NameIn(home), known.Name) ? FullHome : null;
+        }
     }
 
     /// <summary>The town that an address or the name of a house mentions, if any. Many other words are also the name of a place.</summary>
@@ -141,17 +166,13 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
             if (known.Distance <= Near || (isSure && (!isFar || hasStreet)))
             {
                 var (town, question, _) = Named(text, "");
-                return (
-                    town,
-                    question,
-                    isFar
-                        ? new(
-                            RemarkKind.FarAway,
-                            known.Name,
-                            known.Distance!.Value.ToString(CultureInfo.InvariantCulture)
-                        )
-                        : null
-                );
+                if (!isFar)
+                {
+                    return (town, question, null);
+                }
+
+                var distance = known.Distance!.Value.ToString(CultureInfo.InvariantCulture);
+                return (town, question, new(RemarkKind.FarAway, known.Name, distance));
             }
 
             doubt ??= IsOwn(known) ? null : new(Unclear.MaybeTown, known.Name);
@@ -188,25 +209,28 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
         }
 
         var parts = Parts(text);
-        IEnumerable<(string Text, bool IsSure)> all =
-            parts.Length == 0
-                ? []
-                :
-                [
-                    (parts.Length > 1 ? $"{parts[^2]}, {parts[^1]}" : "", true),
-                    (parts[^1], true),
-                    (AfterStreet().Match(parts[^1]).Groups["town"].Value, true),
-                    (parts[^1].Split(' ')[^1], false),
-                    (parts[0].Split(' ')[0], false),
-                ];
+        if (parts.Length == 0)
+        {
+            yield break;
+        }
+
+        IEnumerable<(string Text, bool IsSure)> candidates =
+        [
+            (parts.Length > 1 ? $"{parts[^2]}, {parts[^1]}" : "", true),
+            (parts[^1], true),
+            (AfterStreet().Match(parts[^1]).Groups["town"].Value, true),
+            (parts[^1].Split(' ')[^1], false),
+            (parts[0].Split(' ')[0], false),
+        ];
 
         // "Våler, Innlandet" is a town with its county, but in "Parken, Hamar" the town comes last.
-        foreach (
-            var mention in all.Where(
-                (it, index) =>
-                    it.Text.Length > 1 && !it.Text.Any(char.IsDigit) && (index > 0 || Counties().IsMatch(parts[^1]))
-            )
-        )
+        var mentions = candidates.Where(
+            (candidate, index) =>
+                candidate.Text.Length > 1
+                && !candidate.Text.Any(char.IsDigit)
+                && (index > 0 || Counties().IsMatch(parts[^1]))
+        );
+        foreach (var mention in mentions)
         {
             yield return mention;
         }
@@ -256,7 +280,8 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
     private static string? PostcodeIn(string text) =>
         Postcode().Match(text) is { Success: true } found ? found.Value : null;
 
-    private static string? Short(string? text, int most) => text?.Length > most ? text[..(most - 1)] + "…" : text;
+    private static string? Short(string? text, int maxLength) =>
+        text?.Length > maxLength ? text[..(maxLength - 1)] + "…" : text;
 
     /// <summary>Four digits before the name of a town, or by themselves.</summary>
     [GeneratedRegex(@"(?<!\w|[Rr]om |[Bb]oks )[0-9]{4}(?= \p{L})|^[0-9]{4}$", RegexOptions.CultureInvariant)]

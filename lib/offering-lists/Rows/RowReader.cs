@@ -80,10 +80,17 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
                 .. others.Select(it => Joined(row, it)),
             ]
         );
-        return CellMarks.DamageIn(shown) is { } damage ? new(Unclear.DamagedCell, damage)
-            : fields.Title.Length > LongestTitle || !fields.Title.Any(char.IsLetterOrDigit) ? new(Unclear.NoName)
-            : shown.Contains('\uFFFD') ? new(Unclear.BrokenCharacter)
-            : null;
+        if (CellMarks.DamageIn(shown) is { } damage)
+        {
+            return new(Unclear.DamagedCell, damage);
+        }
+
+        if (fields.Title.Length > LongestTitle || !fields.Title.Any(char.IsLetterOrDigit))
+        {
+            return new(Unclear.NoName);
+        }
+
+        return shown.Contains('\uFFFD') ? new(Unclear.BrokenCharacter) : null;
     }
 
     private RowQuestion? AboutTimes(ListedRow row, RowFields fields, WeeklyTimes times)
@@ -91,13 +98,8 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
         bool HasLines(params ListColumn[] about) =>
             about.SelectMany(it => table.Texts(row, it)).Any(it => it.Contains('\n'));
         var isSeveral = times.Times.Length > 1 || times.Times.Any(it => it.Days.Length > 1);
-        if (
-            isSeveral
-            && HasLines(ListColumn.Title)
-            && HasLines(ListColumn.When, ListColumn.Starts)
-            && fields.Title == FieldsOf(row).Title
-            && !WhenInWords.SaysEveryWeek(fields.When)
-        )
+        var hasSeveralLines = isSeveral && HasLines(ListColumn.Title) && HasLines(ListColumn.When, ListColumn.Starts);
+        if (hasSeveralLines && fields.Title == FieldsOf(row).Title && !WhenInWords.SaysEveryWeek(fields.When))
         {
             return new(Unclear.SeveralInRow);
         }
@@ -115,7 +117,7 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
             && !WhenInWords.SaysEveryWeek(fields.When);
         var rhythm = isWeekly ? elsewhere.Select(WhenInWords.RhythmIn).FirstOrDefault(it => it is not null) : null;
         var period = isWeekly && times is { From: null, Until: null } ? WhenInWords.PeriodIn(fields.Title) : null;
-        return (rhythm ?? period) is { } said ? new(Unclear.RhythmElsewhere, said) : null;
+        return (rhythm ?? period) is { } phrase ? new(Unclear.RhythmElsewhere, phrase) : null;
     }
 
     /// <summary>An empty cell means free, unless another text names a price.</summary>
@@ -136,22 +138,28 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     }
 
     /// <summary>An empty cell means the centre's house, or free. A struck-out one does not.</summary>
-    private RowQuestion? AboutStrokes(ListedRow row, RowFields fields) =>
-        fields.Place.Length == 0
-        && Joined(row, ListColumn.Address).Length == 0
-        && (
-            table.IsStruck(row, ListColumn.Place)
-            || table.IsStruck(row, ListColumn.Address)
-            || (fields.Town.Length == 0 && table.IsStruck(row, ListColumn.Town))
-        )
-            ? new(Unclear.StruckPlace)
-        : fields.Price.Length == 0 && table.IsStruck(row, ListColumn.Price) ? new(Unclear.StruckPrice)
-        : null;
+    private RowQuestion? AboutStrokes(ListedRow row, RowFields fields)
+    {
+        if (fields.Place.Length == 0 && Joined(row, ListColumn.Address).Length == 0)
+        {
+            var isPlaceStruck =
+                table.IsStruck(row, ListColumn.Place)
+                || table.IsStruck(row, ListColumn.Address)
+                || (fields.Town.Length == 0 && table.IsStruck(row, ListColumn.Town));
+            if (isPlaceStruck)
+            {
+                return new(Unclear.StruckPlace);
+            }
+        }
+
+        return fields.Price.Length == 0 && table.IsStruck(row, ListColumn.Price) ? new(Unclear.StruckPrice) : null;
+    }
 
     private IEnumerable<RowRemark> RemarksOn(ListedRow row, RowFields fields)
     {
-        string[] said = [fields.Title, fields.When, fields.Place, .. table.Texts(row, null)];
-        var calledOff = said.Select(CellWords.CalledOffIn)
+        string[] texts = [fields.Title, fields.When, fields.Place, .. table.Texts(row, null)];
+        var calledOff = texts
+            .Select(CellWords.CalledOffIn)
             .Concat(table.Texts(row, ListColumn.About).Select(CellWords.CalledOffInDescription))
             .Concat(row.Heading.Split('\n').Select(CellWords.CalledOffInHeading));
         if (calledOff.FirstOrDefault(it => it is not null) is { } word)

@@ -10,10 +10,10 @@ internal static class RowTimes
     {
         string[] starts = [.. table.Texts(row, ListColumn.Starts)],
             ends = [.. table.Texts(row, ListColumn.Ends)];
-        var said = Said(table, row).ToList();
+        var whenTexts = WhenTexts(table, row).ToList();
 
         // "Fra" and "Til" can be about hours and about dates. With hours in another cell, "10.01" is a date.
-        var hasHours = said.Exists(it => it.Any(char.IsDigit)) || starts.Length > 1;
+        var hasHours = whenTexts.Exists(it => it.Any(char.IsDigit)) || starts.Length > 1;
         bool IsDate(string cell) => DateIn(cell) is { } date && (!date.MayBeTime || hasHours);
         var hours = string.Join('–', starts.Concat(ends).Where(it => !IsDate(it) && IsSaid(it)));
         var first = table
@@ -30,13 +30,13 @@ internal static class RowTimes
             .Texts(row, ListColumn.Weeks)
             .Where(IsSaid)
             .Select(it => char.IsDigit(it[0]) ? $", uke {it}" : it);
-        var text = string.Join(' ', [.. said, hours, .. weeks, .. first, .. last])
+        var text = string.Join(' ', [.. whenTexts, hours, .. weeks, .. first, .. last])
             .Replace("\n", ", ", StringComparison.Ordinal);
         text = ListText.Tidy(text).Replace(" ,", ",", StringComparison.Ordinal);
         return row.Day is { } day && LacksDay(text, today) ? $"{day} {text}".Trim() : text;
     }
 
-    private static IEnumerable<string> Said(ListedTable table, ListedRow row)
+    private static IEnumerable<string> WhenTexts(ListedTable table, ListedRow row)
     {
         string[] cells = [.. table.Texts(row, ListColumn.When).Where(IsSaid)];
         var days = table

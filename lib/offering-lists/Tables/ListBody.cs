@@ -22,10 +22,11 @@ internal sealed class ListBody
     private string? section;
 
     /// <summary>Begins a list.</summary>
-    /// <param name="topRow">The upper row of them, if they stand in two.</param>
+    /// <param name="topRow">The upper row of the headings, if they stand in two.</param>
     public ListBody(ImmutableArray<string> headings, ImmutableArray<string> topRow)
     {
-        (firstHeadings, this.topRow) = (headings, topRow);
+        firstHeadings = headings;
+        this.topRow = topRow;
         Arrange(headings);
     }
 
@@ -79,17 +80,22 @@ internal sealed class ListBody
         return false;
     }
 
-    private static bool AreHeadings(ListedRow row) =>
-        ListHeadings.Meanings(row.Cells) is var meanings
-        && meanings.Contains(ListColumn.Title)
-        && (
-            meanings.Contains(ListColumn.When)
-            || meanings.Contains(ListColumn.Starts)
-            || meanings.Contains(ListColumn.Weekday)
-        )
-        && meanings.Count(it => it is not null) * 2 > row.Texts.Count()
-        && !row.Texts.Any(it => it.Any(char.IsDigit))
-        && row.Texts.All(it => it.Count(' ') < 3);
+    private static bool AreHeadings(ListedRow row)
+    {
+        var meanings = ListHeadings.Meanings(row.Cells);
+        if (!meanings.Contains(ListColumn.Title))
+        {
+            return false;
+        }
+
+        if (!meanings.Any(it => it is ListColumn.When or ListColumn.Starts or ListColumn.Weekday))
+        {
+            return false;
+        }
+
+        var areMostKnown = meanings.Count(it => it is not null) * 2 > row.Texts.Count();
+        return areMostKnown && !row.Texts.Any(it => it.Any(char.IsDigit)) && row.Texts.All(it => it.Count(' ') < 3);
+    }
 
     private void Arrange(ImmutableArray<string> cells)
     {
@@ -101,10 +107,10 @@ internal sealed class ListBody
             var place = Enumerable
                 .Range(0, headings.Count)
                 .FirstOrDefault(
-                    it =>
-                        !taken.Contains(it)
-                        && columns[it] == meanings[index]
-                        && headings[it].Equals(heading, StringComparison.OrdinalIgnoreCase),
+                    column =>
+                        !taken.Contains(column)
+                        && columns[column] == meanings[index]
+                        && headings[column].Equals(heading, StringComparison.OrdinalIgnoreCase),
                     headings.Count
                 );
             if (place == headings.Count)
@@ -132,11 +138,12 @@ internal sealed class ListBody
         var left = "";
         foreach (var (cell, place) in row.Cells.Zip(places))
         {
+            if (cell != CellMarks.Merged)
+            {
+                left = CellMarks.IsDitto(cell) && rows.Count > 0 ? rows[^1][place] : cell;
+            }
+
             // A merged cell says its text once, except under several weekdays.
-            left =
-                cell == CellMarks.Merged ? left
-                : CellMarks.IsDitto(cell) && rows.Count > 0 ? rows[^1][place]
-                : cell;
             cells[place] = cell == CellMarks.Merged && columns[place] != ListColumn.Weekday ? "" : left;
         }
 

@@ -121,10 +121,16 @@ internal static partial class ListHeadings
         >= FewestDays;
 
     /// <summary>The day or days of a heading, without a date beside them; null if it begins with none.</summary>
-    public static string? DayOf(string heading) =>
-        WhenInWords.IsOnlyDays(heading) ? heading.ReplaceLineEndings(" ")
-        : Word().Match(heading).Value is var word && DayWords.DayOf(word) is not null ? word
-        : null;
+    public static string? DayOf(string heading)
+    {
+        if (WhenInWords.IsOnlyDays(heading))
+        {
+            return heading.ReplaceLineEndings(" ");
+        }
+
+        var word = Word().Match(heading).Value;
+        return DayWords.DayOf(word) is not null ? word : null;
+    }
 
     private static ListColumn? Meaning(string heading)
     {

@@ -60,14 +60,20 @@ internal sealed record ListedTable(
     public bool IsStruck(ListedRow row, ListColumn about) =>
         row.Struck.Any(it => Columns.ElementAtOrDefault(it) == about) && !Texts(row, about).Any();
 
-    private static ListedTable? In(List<ListedRow> all) =>
-        (WeekPlan.In(all) ?? AsList(all)) is { } table
-            ? table with
-            {
-                StruckRows = [.. all.Where(it => !it.Struck.IsEmpty).Select(it => it.Number)],
-                IsTooLong = table.IsTooLong || all.Count > ListText.MostRows || table.Rows.Length > MostRows,
-            }
-            : null;
+    private static ListedTable? In(List<ListedRow> all)
+    {
+        var table = WeekPlan.In(all) ?? AsList(all);
+        if (table is null)
+        {
+            return null;
+        }
+
+        return table with
+        {
+            StruckRows = [.. all.Where(it => !it.Struck.IsEmpty).Select(it => it.Number)],
+            IsTooLong = table.IsTooLong || all.Count > ListText.MostRows || table.Rows.Length > MostRows,
+        };
+    }
 
     private static ListedTable? AsList(List<ListedRow> all)
     {
@@ -104,15 +110,20 @@ internal sealed record ListedTable(
     }
 
     /// <summary>The number of known headings in a row; 0 if none of them is for the name.</summary>
-    private static int Fitness(ListedRow row) =>
-        ListHeadings.Meanings(row.Cells) is var columns && columns.Contains(ListColumn.Title)
+    private static int Fitness(ListedRow row)
+    {
+        var columns = ListHeadings.Meanings(row.Cells);
+        return columns.Contains(ListColumn.Title)
             ? columns.Zip(row.Cells).Count(it => it.First is not null && it.Second != CellMarks.Merged)
             : 0;
+    }
 
     /// <summary>"Fra" and "Til" under "Tid".</summary>
-    private static bool IsSecondTier(ListedRow row) =>
-        ListHeadings.Meanings(row.Cells) is var columns
-        && columns.Contains(ListColumn.Starts)
-        && columns.Contains(ListColumn.Ends)
-        && !row.Texts.Any(it => it.Any(char.IsDigit));
+    private static bool IsSecondTier(ListedRow row)
+    {
+        var columns = ListHeadings.Meanings(row.Cells);
+        return columns.Contains(ListColumn.Starts)
+            && columns.Contains(ListColumn.Ends)
+            && !row.Texts.Any(it => it.Any(char.IsDigit));
+    }
 }

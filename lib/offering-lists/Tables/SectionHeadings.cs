@@ -21,6 +21,7 @@ internal sealed class SectionHeadings
         // "Partallsuker" divides a section, and does not end it.
         var isNew = hasRows && WhenInWords.RhythmIn(text) is null && !WhenInWords.SaysEveryWeek(text);
         lines = [text[..Math.Min(text.Length, LongestLine)], .. lines.Take(isNew ? 0 : MostLines - 1)];
-        (Current, hasRows) = (string.Join('\n', lines), false);
+        Current = string.Join('\n', lines);
+        hasRows = false;
     }
 }

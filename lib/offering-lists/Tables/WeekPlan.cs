@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.RegularExpressions;
 using NetworkBackend.Lists.Times;
 
 namespace NetworkBackend.Lists.Tables;
@@ -44,7 +45,8 @@ internal sealed class WeekPlan
 
     private WeekPlan(ListedRow headings)
     {
-        (top, days) = (headings, DaysOf(headings));
+        top = headings;
+        days = DaysOf(headings);
         shared =
         [
             .. ListHeadings
@@ -77,7 +79,8 @@ internal sealed class WeekPlan
         if (!isAbove && ListHeadings.HasDays(row.Cells))
         {
             // A second plan below the first, e.g. for the other weeks.
-            (top, days) = (row, DaysOf(row));
+            top = row;
+            days = DaysOf(row);
             NoteSection(row.Texts.Where(it => ListHeadings.DayOf(it) is null));
             return;
         }
@@ -85,10 +88,10 @@ internal sealed class WeekPlan
         var cells = row.Cells.ToArray();
         for (var column = 1; column < cells.Length; column++)
         {
-            cells[column] =
-                cells[column] == CellMarks.Merged && DayOf(column) is not null && DayOf(column - 1) is not null
-                    ? cells[column - 1]
-                    : cells[column];
+            if (cells[column] == CellMarks.Merged && DayOf(column) is not null && DayOf(column - 1) is not null)
+            {
+                cells[column] = cells[column - 1];
+            }
         }
 
         var count = added;
@@ -99,13 +102,13 @@ internal sealed class WeekPlan
 
         if (added == count)
         {
-            string[] said =
+            string[] notes =
             [
                 .. row.Texts.Where(it => PlanTimes.StartIn(it) is null && !IsClosed(PlanTimes.Span().Replace(it, ""))),
             ];
-            outside.AddRange(said);
-            NoteSection(said);
-            Array.ForEach(said, above.Note);
+            outside.AddRange(notes);
+            NoteSection(notes);
+            Array.ForEach(notes, above.Note);
         }
         else
         {
@@ -120,13 +123,7 @@ internal sealed class WeekPlan
     private void AddEntries(ListedRow row, ListedRow? next)
     {
         var (time, rest) = Beside(row);
-        var end =
-            PlanTimes.StartIn(time) is { } start
-            && next is not null
-            && PlanTimes.StartIn(Beside(next).Time) is { } then
-            && PlanTimes.CanEnd(start, then)
-                ? then
-                : null;
+        var end = AssumedEnd(time, next);
         time = end is null ? time : $"{time}–{end}";
         ImmutableArray<string> more = [.. shared.Select(it => row[it.Column])];
         foreach (var (column, cell) in row.Cells.Index().Where(it => DayOf(it.Index) is not null))
@@ -144,27 +141,33 @@ internal sealed class WeekPlan
                 continue;
             }
 
-            foreach (
-                var (title, own) in IsClosed(cell)
-                    ? []
-                    : EntriesIn(cell).Where(it => it.Title.Length == 0 || !IsClosed(it.Title))
-            )
+            var entriesInCell = IsClosed(cell)
+                ? []
+                : EntriesIn(cell).Where(it => it.Title.Length == 0 || !IsClosed(it.Title));
+            foreach (var (title, own) in entriesInCell)
             {
                 var named = entry with { Title = title, More = more.Add(rest) };
-                Join(
-                    own is not null && PlanTimes.Agree(own, time, hasEnd: end is null)
-                        ? named with
-                        {
-                            Time = own,
-                            IsEndAssumed = false,
-                        }
-                        : named with
-                        {
-                            OtherTime = own,
-                        }
-                );
+                if (own is not null && PlanTimes.Agree(own, time, hasEnd: end is null))
+                {
+                    Join(named with { Time = own, IsEndAssumed = false });
+                }
+                else
+                {
+                    Join(named with { OtherTime = own });
+                }
             }
         }
+    }
+
+    /// <summary>A row with only a start ends when the next row starts; null if that cannot be its end.</summary>
+    private string? AssumedEnd(string time, ListedRow? next)
+    {
+        if (PlanTimes.StartIn(time) is not { } start || next is null)
+        {
+            return null;
+        }
+
+        return PlanTimes.StartIn(Beside(next).Time) is { } end && PlanTimes.CanEnd(start, end) ? end : null;
     }
 
     /// <summary>What a row says beside the days: its time or only its start, and anything else.</summary>
@@ -179,30 +182,26 @@ internal sealed class WeekPlan
                 .Where(it => row[it] is not ("" or CellMarks.Merged) && IsBeside(it)),
         ];
         string[] cells = [.. columns.Select(it => row[it])];
-        var said =
+        var text =
             cells is [var from, var to, .. var rest] && ClockWords.IsOneTime(from) && ClockWords.IsOneTime(to)
                 ? string.Join(' ', [$"{from}–{to}", .. rest])
                 : string.Join(' ', cells);
-        var time = PlanTimes.Span().Match(said);
+        var time = PlanTimes.Span().Match(text);
 
-        // Without a heading that says so, "1" and "2" may as well count the rows.
-        if (
-            !time.Success
-            && cells.Length > 0
-            && PlanTimes.StartIn(cells[0]) is { } start
-            && (
-                cells[0].Length > 2
-                || ListHeadings.Meanings(top.Cells).ElementAtOrDefault(columns[0])
-                    is ListColumn.When
-                        or ListColumn.Starts
-            )
-        )
+        if (!time.Success && cells.Length > 0 && PlanTimes.StartIn(cells[0]) is { } start)
         {
-            return (start, string.Join(' ', cells[1..]));
+            // Without a heading that says so, "1" and "2" may as well count the rows.
+            if (cells[0].Length > 2 || HasTimeHeading(columns[0]))
+            {
+                return (start, string.Join(' ', cells[1..]));
+            }
         }
 
-        return (time.Value, said.Remove(time.Index, time.Length).Trim());
+        return (time.Value, text.Remove(time.Index, time.Length).Trim());
     }
+
+    private bool HasTimeHeading(int column) =>
+        ListHeadings.Meanings(top.Cells).ElementAtOrDefault(column) is ListColumn.When or ListColumn.Starts;
 
     /// <summary>A cell that stands beside 10–11 and 11–12 is on from 10 to 12. If the last of its rows has no end, it has none.</summary>
     private void Join(Entry entry)
@@ -284,25 +283,26 @@ internal sealed class WeekPlan
             return [(cell, null)];
         }
 
-        string Before(int index) =>
-            cell[
-                (index == 0 ? 0 : times[index - 1].Index + times[index - 1].Length)..(
-                    index < times.Count ? times[index].Index : cell.Length
-                )
-            ];
-        string Tidy(string text) => text.Trim(aroundTitle).TrimStart(')').TrimEnd('(').Trim(aroundTitle);
-        var isTimeFirst = Tidy(Before(0)).Length == 0;
-        return times.Select(
-            (time, index) =>
-                isTimeFirst
-                    ? (Tidy(Before(index + 1)), time.Value)
-                    : (
-                        Tidy(Before(index)),
-                        (string?)(
-                            index == times.Count - 1 ? $"{time.Value} {Tidy(Before(index + 1))}".Trim() : time.Value
-                        )
-                    )
-        );
+        var isTimeFirst = TextBefore(0).Length == 0;
+        return times.Select(EntryAt);
+
+        (string Title, string? Time) EntryAt(Match time, int index)
+        {
+            if (isTimeFirst)
+            {
+                return (TextBefore(index + 1), time.Value);
+            }
+
+            var isLast = index == times.Count - 1;
+            return (TextBefore(index), isLast ? $"{time.Value} {TextBefore(index + 1)}".Trim() : time.Value);
+        }
+
+        string TextBefore(int index)
+        {
+            var start = index == 0 ? 0 : times[index - 1].Index + times[index - 1].Length;
+            var end = index < times.Count ? times[index].Index : cell.Length;
+            return cell[start..end].Trim(aroundTitle).TrimStart(')').TrimEnd('(').Trim(aroundTitle);
+        }
     }
 
     private static bool IsClosed(string cell) =>
@@ -326,9 +326,12 @@ internal sealed class WeekPlan
 
         /// <summary>With both times if they disagree, so that somebody has to choose. A cell over several rows can agree with all of them together.</summary>
         public string When =>
-            OtherTime is null ? Time
-            : PlanTimes.Agree(OtherTime, Time, hasEnd: !IsEndAssumed) ? OtherTime
-            : $"{Time} eller {OtherTime}";
+            OtherTime switch
+            {
+                null => Time,
+                _ when PlanTimes.Agree(OtherTime, Time, hasEnd: !IsEndAssumed) => OtherTime,
+                _ => $"{Time} eller {OtherTime}",
+            };
 
         /// <summary>Entries with the same key differ only in their days.</summary>
         public (string, string, string, string?, string) Key =>

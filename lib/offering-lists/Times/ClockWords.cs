@@ -39,12 +39,8 @@ internal static partial class ClockWords
             return (found.Length, null, new(Unclear.UnknownWord, found.Value.Trim()));
         }
 
-        if (
-            found.Groups["a2"].Value.StartsWith('p')
-            && !found.Groups["a1"].Success
-            && from.Hour < Noon
-            && from.AddHours(Noon) < to
-        )
+        var isOnlyEndMarkedPm = found.Groups["a2"].Value.StartsWith('p') && !found.Groups["a1"].Success;
+        if (isOnlyEndMarkedPm && from.Hour < Noon && from.AddHours(Noon) < to)
         {
             from = from.AddHours(Noon); // "6-8 pm"
         }
@@ -58,11 +54,11 @@ internal static partial class ClockWords
 
     private static RowQuestion? Doubt(TimeOnly from, TimeOnly to, bool isSure, bool isEndSure, bool isLate)
     {
-        var said = Said(from, to);
+        var written = Format(from, to);
         if (from < to)
         {
             var isEarly = !isSure && !isEndSure && to.Hour < Noon && (from.Hour < FirstClearHour || isLate);
-            return isEarly ? new(Unclear.MorningOrEvening, said, Said(Later(from), Later(to))) : null;
+            return isEarly ? new(Unclear.MorningOrEvening, written, Format(Later(from), Later(to))) : null;
         }
 
         // "18–8" may be until eight in the evening.
@@ -70,28 +66,36 @@ internal static partial class ClockWords
         if (to == TimeOnly.MinValue)
         {
             return !isSure && from.Hour is > 0 and < FirstClearHour
-                ? new(Unclear.MorningOrEvening, said, Said(Later(from), to))
+                ? new(Unclear.MorningOrEvening, written, Format(Later(from), to))
                 : null;
         }
 
-        return from.Hour >= Evening && to <= new TimeOnly(Morning, 0) && !mayBeEvening ? null
-            : from.Hour <= Noon && from != to && Later(to) > from
-                ? new(Unclear.MorningOrEvening, said, Said(from, Later(to)))
-            : new(
-                Unclear.EndsBeforeItStarts,
-                said,
-                from == to ? Said(from, from.AddHours(2))
-                    : mayBeEvening ? Said(from, Later(to))
-                    : Said(to, from)
-            );
+        var isOvernight = from.Hour >= Evening && to <= new TimeOnly(Morning, 0) && !mayBeEvening;
+        if (isOvernight)
+        {
+            return null;
+        }
+
+        if (from == to)
+        {
+            return new(Unclear.EndsBeforeItStarts, written, Format(from, from.AddHours(2)));
+        }
+
+        if (from.Hour <= Noon && Later(to) > from)
+        {
+            return new(Unclear.MorningOrEvening, written, Format(from, Later(to)));
+        }
+
+        var suggestion = mayBeEvening ? Format(from, Later(to)) : Format(to, from);
+        return new(Unclear.EndsBeforeItStarts, written, suggestion);
     }
 
     private static TimeOnly Later(TimeOnly time) => time.Hour < Noon ? time.AddHours(Noon) : time;
 
-    private static string Said(TimeOnly from, TimeOnly to) =>
-        $"{Said(from)}–{(to == TimeOnly.MinValue ? "24" : Said(to))}";
+    private static string Format(TimeOnly from, TimeOnly to) =>
+        $"{Format(from)}–{(to == TimeOnly.MinValue ? "24" : Format(to))}";
 
-    private static string Said(TimeOnly time) =>
+    private static string Format(TimeOnly time) =>
         time.ToString(time.Minute == 0 ? "%H" : "H.mm", CultureInfo.InvariantCulture);
 
     /// <summary>A time of day, and whether it says itself that it is in the morning: "06", "6.30 am".</summary>

@@ -81,19 +81,22 @@ internal static partial class DateWords
     private static int Number(Match found, string group) =>
         int.Parse(found.Groups[group].Value, CultureInfo.InvariantCulture);
 
-    private static int MonthOf(Match found) =>
-        found.Groups["name"] is { Success: true } name
-            ? Array.IndexOf(
-                months,
-                name.Value[..3] switch
-                {
-                    "may" => "mai",
-                    "oct" => "okt",
-                    "dec" => "des",
-                    var it => it,
-                }
-            ) + 1
-            : Number(found, "month");
+    private static int MonthOf(Match found)
+    {
+        if (found.Groups["name"] is not { Success: true } name)
+        {
+            return Number(found, "month");
+        }
+
+        var abbreviation = name.Value[..3] switch
+        {
+            "may" => "mai",
+            "oct" => "okt",
+            "dec" => "des",
+            var other => other,
+        };
+        return Array.IndexOf(months, abbreviation) + 1;
+    }
 
     /// <summary>A year of two digits is joined to the month's name, because "12. januar 18 til 20" has none; so has "12. januar 1800-2000".</summary>
     [GeneratedRegex(

@@ -30,10 +30,16 @@ internal static class EvenAndOddWeeks
         }
 
         // Other times in the row must not wait for that week. What has begun can as well have begun a week earlier.
-        var from =
-            times.Times.All(it => it.Every == 2) ? Next(start)
-            : IsRight(start) || start > today ? start
-            : start.AddDays(-DayWords.Week);
+        var from = start;
+        if (times.Times.All(it => it.Every == 2))
+        {
+            from = Next(start);
+        }
+        else if (!IsRight(start) && start <= today)
+        {
+            from = start.AddDays(-DayWords.Week);
+        }
+
         if (!IsRight(from))
         {
             return WhenInWords.Ask(Unclear.OwnRows);
@@ -43,10 +49,24 @@ internal static class EvenAndOddWeeks
         var end = ISOWeek.ToDateOnly(year, 53, DayOfWeek.Sunday);
         var number = year.ToString(CultureInfo.InvariantCulture);
         var last = DateWords.Written(end);
-        return from > times.Until ? WhenInWords.Ask(Unclear.IsOver, DateWords.Written(times.Until.Value))
-            : times.Until <= end ? new(times with { From = from })
-            : end.DayNumber - from.DayNumber < Shortest
-                ? WhenInWords.Ask(Unclear.Week53, number, last, DateWords.Written(Next(end.AddDays(1))))
-            : new(times with { From = from, Until = end }) { Remarks = [new(RemarkKind.EndsWithWeek53, number, last)] };
+        if (from > times.Until)
+        {
+            return WhenInWords.Ask(Unclear.IsOver, DateWords.Written(times.Until.Value));
+        }
+
+        if (times.Until <= end)
+        {
+            return new(times with { From = from });
+        }
+
+        if (end.DayNumber - from.DayNumber < Shortest)
+        {
+            return WhenInWords.Ask(Unclear.Week53, number, last, DateWords.Written(Next(end.AddDays(1))));
+        }
+
+        return new(times with { From = from, Until = end })
+        {
+            Remarks = [new(RemarkKind.EndsWithWeek53, number, last)],
+        };
     }
 }

@@ -17,12 +17,25 @@ internal sealed partial record WhenInWords(WeeklyTimes Times, RowQuestion? Quest
 
     /// <summary>Reads days and times.</summary>
     /// <param name="text">For example "annenhver tirsdag kl. 18–20 fra 12.1.2027".</param>
-    public static WhenInWords Read(string text, DateOnly today) =>
-        text.Length > Longest ? Ask(Unclear.WhichTimes)
-        : OnRequest().IsMatch(text) ? new(WeeklyTimes.None)
-        : TwoTimes().Match(Plain(text)) is { Success: true } two
-            ? Ask(Unclear.TwoTimes, two.Groups["one"].Value, two.Groups["other"].Value)
-        : new WhenReader(Plain(text), today).Read();
+    public static WhenInWords Read(string text, DateOnly today)
+    {
+        if (text.Length > Longest)
+        {
+            return Ask(Unclear.WhichTimes);
+        }
+
+        if (OnRequest().IsMatch(text))
+        {
+            return new(WeeklyTimes.None);
+        }
+
+        if (TwoTimes().Match(Plain(text)) is { Success: true } two)
+        {
+            return Ask(Unclear.TwoTimes, two.Groups["one"].Value, two.Groups["other"].Value);
+        }
+
+        return new WhenReader(Plain(text), today).Read();
+    }
 
     /// <summary>True for a text that names days and no time, such as "Mandag og torsdag". It stands above the rows of those days.</summary>
     public static bool IsOnlyDays(string text) =>

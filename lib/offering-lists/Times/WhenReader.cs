@@ -41,19 +41,15 @@ internal sealed partial class WhenReader(string text, DateOnly today)
     {
         ReadAll();
         var period = ListedPeriod.Of(first, last, today);
-        if (
-            (
-                question
-                ?? WhatIsMissing()
-                ?? AboutOrder(first)
-                ?? AboutOrder(last)
-                ?? period.Question
-                ?? AboutFirstDay(period.First)
-            ) is
-            { } asked
-        )
+        var firstQuestion = question
+            ?? WhatIsMissing()
+            ?? AboutOrder(first)
+            ?? AboutOrder(last)
+            ?? period.Question
+            ?? AboutFirstDay(period.First);
+        if (firstQuestion is not null)
         {
-            return new(WeeklyTimes.None, asked);
+            return new(WeeklyTimes.None, firstQuestion);
         }
 
         WeeklyTimes times = new([.. parts.SelectMany(it => it.AsTimes())], [], period.First, period.Last);
@@ -98,34 +94,64 @@ internal sealed partial class WhenReader(string text, DateOnly today)
                 : new(Unclear.OneDate, date);
         }
 
-        return !hasDays ? new(Unclear.NoDay)
-            : parts.Exists(it => it.Times.Count == 0) ? new(Unclear.NoTime)
-            : parts.Exists(it => it.Days.Count == 0) ? new(Unclear.NoDay)
-            : parts.Exists(part =>
-                part.Times.Distinct().Count() > 1
-                && (part.Days.Distinct().Count() > 1 || parts.Count(one => one.Times == part.Times) > 1)
-            )
-                ? new(Unclear.WhichTimes)
-            : parts.Exists(it => it.HasOverlap || (hasDayUntilNext && it.Days.Count == 2 && it.HasNight))
-                ? new(Unclear.WhichTimes)
-            : parts.Exists(it => it.Weeks.Count > 0) != isOfMonth ? new(Unclear.OfMonth)
-            : parts.Exists(it => it.Weeks.Count > 0 && it.Rhythm != WeekRhythm.Every) ? new(Unclear.OtherRhythm, text)
-            : parts.Select(it => it.Rhythm).Where(it => it != WeekRhythm.Every).Distinct().Count() > 1
-                ? new(Unclear.OwnRows)
-            : null;
+        if (!hasDays)
+        {
+            return new(Unclear.NoDay);
+        }
+
+        if (parts.Exists(it => it.Times.Count == 0))
+        {
+            return new(Unclear.NoTime);
+        }
+
+        if (parts.Exists(it => it.Days.Count == 0))
+        {
+            return new(Unclear.NoDay);
+        }
+
+        return AboutAmbiguousTimes() ?? AboutRhythms();
+    }
+
+    private RowQuestion? AboutAmbiguousTimes()
+    {
+        var hasSeveralTimesAndDays = parts.Exists(part =>
+            part.Times.Distinct().Count() > 1
+            && (part.Days.Distinct().Count() > 1 || parts.Count(one => one.Times == part.Times) > 1)
+        );
+        var isAmbiguous =
+            hasSeveralTimesAndDays
+            || parts.Exists(it => it.HasOverlap || (hasDayUntilNext && it.Days.Count == 2 && it.HasNight));
+        return isAmbiguous ? new(Unclear.WhichTimes) : null;
+    }
+
+    private RowQuestion? AboutRhythms()
+    {
+        if (parts.Exists(it => it.Weeks.Count > 0) != isOfMonth)
+        {
+            return new(Unclear.OfMonth);
+        }
+
+        if (parts.Exists(it => it.Weeks.Count > 0 && it.Rhythm != WeekRhythm.Every))
+        {
+            return new(Unclear.OtherRhythm, text);
+        }
+
+        var rhythms = parts.Select(it => it.Rhythm).Where(it => it != WeekRhythm.Every).Distinct();
+        return rhythms.Count() > 1 ? new(Unclear.OwnRows) : null;
     }
 
     /// <summary>"1/12/2027" is the first of December only if the weekday says so. If both readings have passed, it does not matter.</summary>
     private RowQuestion? AboutOrder(TypedDate? date)
     {
         bool IsOn(DateOnly day) => parts.Exists(it => it.Days.Contains(day.DayOfWeek));
-        return
-            date is { WithMonthFirst: { } other, Year: { } year }
-            && date.In(year) is { } read
-            && read != other
-            && (read > today || other > today)
-            && (IsOn(other) || !IsOn(read))
-            ? new(Unclear.WhichDate, date.Text, DateWords.Written(read), DateWords.Written(other))
+        if (date is not { WithMonthFirst: { } monthFirst, Year: { } year } || date.In(year) is not { } dayFirst)
+        {
+            return null;
+        }
+
+        var orderMatters = dayFirst != monthFirst && (dayFirst > today || monthFirst > today);
+        return orderMatters && (IsOn(monthFirst) || !IsOn(dayFirst))
+            ? new(Unclear.WhichDate, date.Text, DateWords.Written(dayFirst), DateWords.Written(monthFirst))
             : null;
     }
 
@@ -154,7 +180,8 @@ internal sealed partial class WhenReader(string text, DateOnly today)
         if (DateWords.At(text, at + before.Length) is not { } date)
         {
             var month = DateWords.MonthAt(text, at);
-            (bare, at) = (bare ?? month, at + (month?.Text.Length ?? 0));
+            bare ??= month;
+            at += month?.Text.Length ?? 0;
             return month is not null;
         }
 
@@ -201,7 +228,8 @@ internal sealed partial class WhenReader(string text, DateOnly today)
     {
         static bool Differ(TypedDate? one, TypedDate? other) => one is not null && other is not null && one != other;
         question ??= Differ(first, from) || Differ(last, to) ? new(Unclear.OwnRows) : null;
-        (first, last) = (from ?? first, to ?? last);
+        first = from ?? first;
+        last = to ?? last;
     }
 
     private bool ReadRhythm()
@@ -223,10 +251,7 @@ internal sealed partial class WhenReader(string text, DateOnly today)
 
         at += found.Length;
         var part = PartForRhythm();
-        var rhythm =
-            found.Groups["even"].Success ? WeekRhythm.Even
-            : found.Groups["odd"].Success ? WeekRhythm.Odd
-            : WeekRhythm.EveryOther;
+        var rhythm = RhythmOf(found);
 
         // "Annenhver uke, partallsuker" is one rhythm.
         question =
@@ -235,6 +260,16 @@ internal sealed partial class WhenReader(string text, DateOnly today)
                 : null;
         part.Rhythm = rhythm > part.Rhythm ? rhythm : part.Rhythm;
         return true;
+    }
+
+    private static WeekRhythm RhythmOf(Match everyOther)
+    {
+        if (everyOther.Groups["even"].Success)
+        {
+            return WeekRhythm.Even;
+        }
+
+        return everyOther.Groups["odd"].Success ? WeekRhythm.Odd : WeekRhythm.EveryOther;
     }
 
     private bool ReadAllDay()

@@ -57,11 +57,7 @@ internal static class MarkdownBlocks
         list.Items.SelectMany(
             (item, index) =>
             {
-                var marker =
-                    list.Ordered
-                        ? string.Create(CultureInfo.InvariantCulture, $"{list.Start + index}{(other ? ')' : '.')}")
-                    : other ? "*"
-                    : "-";
+                var marker = Marker(list, index, other);
                 var lines = Lines(item, list.Loose)
                     .DefaultIfEmpty("")
                     .Select((line, number) => Placed(line, marker, number == 0));
@@ -69,10 +65,25 @@ internal static class MarkdownBlocks
             }
         );
 
-    private static string Placed(string line, string marker, bool first) =>
-        first ? $"{marker} {line}".TrimEnd(' ')
-        : line.Length == 0 ? ""
-        : new string(' ', marker.Length + 1) + line;
+    private static string Marker(Listing list, int index, bool other)
+    {
+        if (list.Ordered)
+        {
+            return string.Create(CultureInfo.InvariantCulture, $"{list.Start + index}{(other ? ')' : '.')}");
+        }
+
+        return other ? "*" : "-";
+    }
+
+    private static string Placed(string line, string marker, bool first)
+    {
+        if (first)
+        {
+            return $"{marker} {line}".TrimEnd(' ');
+        }
+
+        return line.Length == 0 ? "" : new string(' ', marker.Length + 1) + line;
+    }
 
     private static IEnumerable<string> Fenced(string text)
     {

@@ -12,9 +12,9 @@ internal static class CoreProperties
     private static readonly XNamespace terms = "http://purl.org/dc/terms/";
     private static readonly XNamespace schema = "http://www.w3.org/2001/XMLSchema-instance";
 
-    public static void Write(CoreFilePropertiesPart part, DocumentModel sheet)
+    public static void Write(CoreFilePropertiesPart part, DocumentModel model)
     {
-        var at = sheet.At.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
+        var at = model.At.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
         XElement properties = new(
             core + "coreProperties",
             [
@@ -22,10 +22,10 @@ internal static class CoreProperties
                 new XAttribute(XNamespace.Xmlns + "dc", dublin),
                 new XAttribute(XNamespace.Xmlns + "dcterms", terms),
                 new XAttribute(XNamespace.Xmlns + "xsi", schema),
-                new XElement(dublin + "title", sheet.Title),
-                .. Of(dublin + "creator", sheet.Author),
-                new XElement(dublin + "language", sheet.Wording.Region),
-                .. Of(core + "lastModifiedBy", sheet.Author),
+                new XElement(dublin + "title", model.Title),
+                .. Of(dublin + "creator", model.Author),
+                new XElement(dublin + "language", model.Wording.Region),
+                .. Of(core + "lastModifiedBy", model.Author),
                 Time("created", at),
                 Time("modified", at),
             ]

@@ -14,24 +14,22 @@ internal static class OfficeContents
 {
     private const string Instruction = """ TOC \o "1-2" \n \h \z \u """;
 
-    public static IEnumerable<OpenXmlElement> Of(DocumentModel sheet) =>
-        sheet.Contents.IsEmpty
-            ? []
-            :
-            [
-                new SdtBlock(
-                    new SdtProperties(
-                        new SdtContentDocPartObject(
-                            new DocPartGallery { Val = "Table of Contents" },
-                            new DocPartUnique()
-                        )
-                    ),
-                    new SdtContentBlock([
-                        OfficeParagraphs.Of("TOCHeading", sheet.Wording.Contents),
-                        .. Entries(sheet.Contents),
-                    ])
-                ),
-            ];
+    public static IEnumerable<OpenXmlElement> Of(DocumentModel model)
+    {
+        if (model.Contents.IsEmpty)
+        {
+            return [];
+        }
+
+        var properties = new SdtProperties(
+            new SdtContentDocPartObject(new DocPartGallery { Val = "Table of Contents" }, new DocPartUnique())
+        );
+        var content = new SdtContentBlock([
+            OfficeParagraphs.Of("TOCHeading", model.Wording.Contents),
+            .. Entries(model.Contents),
+        ]);
+        return [new SdtBlock(properties, content)];
+    }
 
     private static IEnumerable<Paragraph> Entries(ImmutableArray<Heading> headings) =>
         headings.Select(

@@ -49,10 +49,18 @@ internal sealed class OfficeInlines(OfficeLinks links)
             marks.Contains(Mark.Deleted) ? new Strike() : null,
             marks.Contains(Mark.Highlighted) ? new Highlight { Val = HighlightColorValues.Yellow } : null,
             marks.Contains(Mark.Inserted) ? new Underline { Val = UnderlineValues.Single } : null,
-            marks.Contains(Mark.Subscript) ? new VerticalTextAlignment { Val = VerticalPositionValues.Subscript }
-            : marks.Contains(Mark.Superscript) ? new VerticalTextAlignment { Val = VerticalPositionValues.Superscript }
-            : null,
+            VerticalAlignment(marks),
         ];
         return new RunProperties(properties.OfType<OpenXmlElement>());
+    }
+
+    private static VerticalTextAlignment? VerticalAlignment(ImmutableHashSet<Mark> marks)
+    {
+        if (marks.Contains(Mark.Subscript))
+        {
+            return new() { Val = VerticalPositionValues.Subscript };
+        }
+
+        return marks.Contains(Mark.Superscript) ? new() { Val = VerticalPositionValues.Superscript } : null;
     }
 }

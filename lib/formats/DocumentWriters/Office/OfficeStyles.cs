@@ -12,6 +12,7 @@ internal static class OfficeStyles
     public const int NumberList = 2;
     private const string Namespace = "http://schemas.openxmlformats.org/wordprocessingml/2006/main";
 
+    // csharpier-ignore
     public static Styles In(string language) =>
         new(
             $"""
@@ -93,11 +94,7 @@ internal static class OfficeStyles
             <w:style w:type="character" w:styleId="Hyperlink"><w:name w:val="Hyperlink"/><w:uiPriority w:val="99"/><w:rPr><w:color w:val="003E7E"/><w:u w:val="single"/></w:rPr></w:style>
             <w:style w:type="character" w:styleId="Code"><w:name w:val="Code"/><w:rPr><w:rFonts w:ascii="Courier New" w:hAnsi="Courier New" w:cs="Courier New"/><w:noProof/></w:rPr></w:style>
             <w:style w:type="table" w:default="1" w:styleId="TableNormal"><w:name w:val="Normal Table"/><w:uiPriority w:val="99"/><w:semiHidden/><w:tblPr><w:tblInd w:w="0" w:type="dxa"/><w:tblCellMar><w:top w:w="0" w:type="dxa"/><w:left w:w="108" w:type="dxa"/><w:bottom w:w="0" w:type="dxa"/><w:right w:w="108" w:type="dxa"/></w:tblCellMar></w:tblPr></w:style>
-            <w:style w:type="table" w:styleId="ResponseTable"><w:name w:val="Response Table"/><w:basedOn w:val="TableNormal"/><w:tblPr><w:tblBorders>{Border(
-                "top"
-            )}{Border("left")}{Border("bottom")}{Border("right")}{Border("insideH")}{Border(
-                "insideV"
-            )}</w:tblBorders></w:tblPr><w:tblStylePr w:type="firstRow"><w:rPr><w:b/></w:rPr><w:tcPr><w:shd w:val="clear" w:color="auto" w:fill="E4E7EB"/></w:tcPr></w:tblStylePr></w:style>
+            <w:style w:type="table" w:styleId="ResponseTable"><w:name w:val="Response Table"/><w:basedOn w:val="TableNormal"/><w:tblPr><w:tblBorders>{Border("top")}{Border("left")}{Border("bottom")}{Border("right")}{Border("insideH")}{Border("insideV")}</w:tblBorders></w:tblPr><w:tblStylePr w:type="firstRow"><w:rPr><w:b/></w:rPr><w:tcPr><w:shd w:val="clear" w:color="auto" w:fill="E4E7EB"/></w:tcPr></w:tblStylePr></w:style>
             </w:styles>
             """.ReplaceLineEndings("")
         );

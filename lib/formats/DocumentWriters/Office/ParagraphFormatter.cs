@@ -12,18 +12,19 @@ internal static class ParagraphFormatter
         IEnumerable<OpenXmlElement?> properties =
         [
             new ParagraphStyleId { Val = style ?? StyleOf(layout) },
-            layout.Number is { } number
-                ? new NumberingProperties(
-                    new NumberingLevelReference { Val = Math.Min(layout.Depth - 1, OfficeLists.Deepest) },
-                    new NumberingId { Val = number }
-                )
-                : null,
+            layout.Number is { } number ? ListNumbering(layout, number) : null,
             layout.Quoted is { } quotation && style != "Rule" ? new ParagraphBorders(Bar(layout, quotation)) : null,
             layout.Right > 0 ? Indented(layout) : null,
             layout.Tight && style is null ? new ContextualSpacing() : null,
         ];
         return new ParagraphProperties(properties.OfType<OpenXmlElement>());
     }
+
+    private static NumberingProperties ListNumbering(BlockLayout layout, int number) =>
+        new(
+            new NumberingLevelReference { Val = Math.Min(layout.Depth - 1, OfficeLists.Deepest) },
+            new NumberingId { Val = number }
+        );
 
     private static Indentation Indented(BlockLayout layout)
     {

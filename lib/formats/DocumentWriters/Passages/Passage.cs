@@ -92,17 +92,13 @@ internal sealed class Passage(int above, string anchor)
     private IEnumerable<Block> List(IElement list, int start)
     {
         var items = list.Children.Where(it => it.LocalName == "li").ToArray();
-        return items.Length == 0
-            ? []
-            :
-            [
-                new Listing(
-                    list.LocalName == "ol",
-                    start,
-                    items.Any(IsLoose),
-                    [.. items.Select(it => Blocks(it.ChildNodes))]
-                ),
-            ];
+        if (items.Length == 0)
+        {
+            return [];
+        }
+
+        var isOrdered = list.LocalName == "ol";
+        return [new Listing(isOrdered, start, items.Any(IsLoose), [.. items.Select(it => Blocks(it.ChildNodes))])];
     }
 
     private static bool IsLoose(IElement item) => item.Children.Any(it => it.LocalName == "p");

@@ -29,13 +29,13 @@ internal static partial class Boilerplate
         }
 
         var after = TextAfter(footer, body).Trim();
-        var before = footer.PreviousSibling as IText;
-        if (
-            !AfterLink().IsMatch(after)
-            || before is null
-            || before.Data.LastIndexOf('(') is not (>= 0 and var open)
-            || before.Data.IndexOf(')', open) >= 0
-        )
+        if (!AfterLink().IsMatch(after) || footer.PreviousSibling is not IText before)
+        {
+            return;
+        }
+
+        var open = before.Data.LastIndexOf('(');
+        if (open < 0 || before.Data.IndexOf(')', open) >= 0)
         {
             return;
         }
@@ -54,26 +54,20 @@ internal static partial class Boilerplate
     /// <param name="item">The URL of the whole text. Links to other URLs were written by people and stay.</param>
     public static void RemoveEnd(INode body, string? item)
     {
-        for (
-            var i = 0;
-            i < MostEnds
-                && body.Descendants<IText>().LastOrDefault(it => !string.IsNullOrWhiteSpace(it.Data)) is { } last;
-            i++
-        )
+        for (var i = 0; i < MostEnds; i++)
         {
+            var last = body.Descendants<IText>().LastOrDefault(it => !string.IsNullOrWhiteSpace(it.Data));
+            if (last is null)
+            {
+                return;
+            }
+
             var link = last.Ancestors<IElement>().FirstOrDefault(it => it.LocalName == "a");
             if (FirstOn(last, item) is { } whole)
             {
                 whole.Remove();
             }
-            else if (
-                link is not null
-                && IsOf(link, item)
-                && (
-                    WithTitle().IsMatch(link.TextContent)
-                    || (Shortly().IsMatch(link.TextContent) && BeginsSentence(link, body))
-                )
-            )
+            else if (link is not null && IsOf(link, item) && IsReadMore(link, body))
             {
                 link.Remove();
             }
@@ -101,9 +95,9 @@ internal static partial class Boilerplate
     /// <summary>All nodes after a node and outside of it.</summary>
     private static IEnumerable<INode> Following(INode node, INode body)
     {
-        for (var it = node; it is not null && it != body; it = it.Parent)
+        for (var current = node; current is not null && current != body; current = current.Parent)
         {
-            for (var next = it.NextSibling; next is not null; next = next.NextSibling)
+            for (var next = current.NextSibling; next is not null; next = next.NextSibling)
             {
                 yield return next;
                 foreach (var within in next.Descendants())
@@ -136,21 +130,30 @@ internal static partial class Boilerplate
             return from + alone.Index;
         }
 
-        return
-            Shortly().Match(end) is { Success: true } words
-            && (
-                EndsSentence().IsMatch(end[..words.Index])
-                || (words.Index == 0 && from == 0 && BeginsSentence(last, body))
-            )
-            ? from + words.Index
-            : null;
+        if (Shortly().Match(end) is not { Success: true } words)
+        {
+            return null;
+        }
+
+        var isOwnSentence =
+            EndsSentence().IsMatch(end[..words.Index]) || (words.Index == 0 && from == 0 && BeginsSentence(last, body));
+        return isOwnSentence ? from + words.Index : null;
     }
 
+    private static bool IsReadMore(IElement link, INode body) =>
+        WithTitle().IsMatch(link.TextContent) || (Shortly().IsMatch(link.TextContent) && BeginsSentence(link, body));
+
     /// <summary>True for a link to the item itself, or without a valid target.</summary>
-    private static bool IsOf(IElement link, string? item) =>
-        item is not null
-        && Links.Target(link.GetAttribute("href"), new(item)) is var target
-        && (target is null || SamePage(target) == SamePage(Links.Clean(item)));
+    private static bool IsOf(IElement link, string? item)
+    {
+        if (item is null)
+        {
+            return false;
+        }
+
+        var target = Links.Target(link.GetAttribute("href"), new(item));
+        return target is null || SamePage(target) == SamePage(Links.Clean(item));
+    }
 
     private static string? SamePage(string? address) =>
         address
@@ -159,33 +162,18 @@ internal static partial class Boilerplate
             .Replace("://www.", "://", StringComparison.OrdinalIgnoreCase)
             .Replace("http://", "https://", StringComparison.OrdinalIgnoreCase);
 
+    private static bool EndsLine(string tag) =>
+        tag is "br" or "hr" or "p" or "div" or "ul" or "ol" or "table" or "blockquote" or "figure"
+        || tag is ['h', >= '1' and <= '6'];
+
     /// <summary>True at the beginning of a line or sentence. Within a sentence, the same words were written by a person.</summary>
     private static bool BeginsSentence(INode node, INode body)
     {
-        for (var it = node; it is not null && it != body; it = it.Parent)
+        for (var current = node; current is not null && current != body; current = current.Parent)
         {
-            for (var before = it.PreviousSibling; before is not null; before = before.PreviousSibling)
+            for (var before = current.PreviousSibling; before is not null; before = before.PreviousSibling)
             {
-                if (
-                    before is IElement
-                    {
-                        LocalName: "br"
-                            or "p"
-                            or "div"
-                            or "ul"
-                            or "ol"
-                            or "table"
-                            or "blockquote"
-                            or "h1"
-                            or "h2"
-                            or "h3"
-                            or "h4"
-                            or "h5"
-                            or "h6"
-                            or "hr"
-                            or "figure"
-                    }
-                )
+                if (before is IElement element && EndsLine(element.LocalName))
                 {
                     return true;
                 }
@@ -196,7 +184,7 @@ internal static partial class Boilerplate
                 }
             }
 
-            if (it is IElement { LocalName: "p" or "div" or "li" or "td" })
+            if (current is IElement { LocalName: "p" or "div" or "li" or "td" })
             {
                 return true;
             }

@@ -55,14 +55,17 @@ internal sealed record CleanText(
         markdown.Write(body);
         var blocks = markdown.Blocks;
         var text = string.Join("\n\n", blocks.Select(it => it.Markdown));
-        var clean =
-            text.Length <= LongestBody
-                ? new(text, string.Join('\n', blocks.Select(it => it.Plain)), markdown.Pictures, markdown.Descriptions)
-                {
-                    IsCut = html.Length > Longest,
-                }
-                : Cut(blocks, markdown);
-        return clean with { Players = players };
+        if (text.Length > LongestBody)
+        {
+            return Cut(blocks, markdown) with { Players = players };
+        }
+
+        var plain = string.Join('\n', blocks.Select(it => it.Plain));
+        return new(text, plain, markdown.Pictures, markdown.Descriptions)
+        {
+            IsCut = html.Length > Longest,
+            Players = players,
+        };
     }
 
     /// <summary>True if another text is part of this one.</summary>
@@ -72,13 +75,13 @@ internal sealed record CleanText(
     /// <summary>The text with the alternative texts of its pictures, except those that repeat the title or the text.</summary>
     public string WithDescriptions(string title)
     {
-        var said = Fingerprint.Normal($"{title}\n{Plain}");
+        var normalText = Fingerprint.Normal($"{title}\n{Plain}");
         List<string> all = [Markdown];
         foreach (var block in Descriptions)
         {
             var normal = Fingerprint.Normal(block.Plain);
             if (
-                !said.Contains(normal, StringComparison.Ordinal)
+                !normalText.Contains(normal, StringComparison.Ordinal)
                 && all.Sum(text => text.Length + 2) + block.Markdown.Length <= LongestBody
             )
             {
@@ -113,8 +116,14 @@ internal sealed record CleanText(
     {
         var kept = 0;
         var length = 0;
-        while (kept < blocks.Count && (length += blocks[kept].Markdown.Length + 2) <= LongestBody - 2)
+        while (kept < blocks.Count)
         {
+            length += blocks[kept].Markdown.Length + 2;
+            if (length > LongestBody - 2)
+            {
+                break;
+            }
+
             kept++;
         }
 

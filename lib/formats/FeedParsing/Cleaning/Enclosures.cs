@@ -20,10 +20,7 @@ internal static partial class Enclosures
         [
             .. from player in ((IParentNode)body).QuerySelectorAll("audio, video, iframe").Take(MostPlayers)
             where !player.GetInclusiveAncestors().OfType<IElement>().Any(HtmlStyle.IsHidden)
-            let source = player.GetAttribute("data-src")
-                ?? player.GetAttribute("src")
-                ?? player.QuerySelector("source")?.GetAttribute("src")
-            let address = !string.IsNullOrWhiteSpace(source) && Uri.TryCreate(at, source, out var whole) ? whole : null
+            let address = SourceOf(player, at)
             where address is not null && Links.IsOnTheWeb(address)
             where player.LocalName != "iframe" || PlayerHost().IsMatch(address.Host)
             select new FeedMedia(
@@ -66,6 +63,14 @@ internal static partial class Enclosures
             ? Uri.UnescapeDataString(whole.Segments[^1])
             : "";
         return Path.HasExtension(name) && !name.Any(char.IsControl) ? name : address;
+    }
+
+    private static Uri? SourceOf(IElement player, Uri? at)
+    {
+        var source = player.GetAttribute("data-src")
+            ?? player.GetAttribute("src")
+            ?? player.QuerySelector("source")?.GetAttribute("src");
+        return !string.IsNullOrWhiteSpace(source) && Uri.TryCreate(at, source, out var address) ? address : null;
     }
 
     [GeneratedRegex(@"\.(?:jpe?g|png|gif|webp)(?:\?|$)", RegexOptions.IgnoreCase)]

@@ -64,55 +64,60 @@ internal static partial class FeedCleaner
             return (null, new(link, DropCodes.Placeholder));
         }
 
-        var said = text.IsEmpty ? string.Join('\n', text.Descriptions.Select(it => it.Plain)) : text.Plain;
-        var title = Titles.Of(item.Title, said, HasMadeTitle(item))
-            ?? (
-                pictures.IsEmpty ? null : Titles.OfPictures(centre, item.Published?.Instant, item.Language ?? language)
-            );
+        var plain = text.IsEmpty ? string.Join('\n', text.Descriptions.Select(it => it.Plain)) : text.Plain;
+        var title = Titles.Of(item.Title, plain, HasMadeTitle(item));
+        if (title is null && !pictures.IsEmpty)
+        {
+            title = Titles.OfPictures(centre, item.Published?.Instant, item.Language ?? language);
+        }
+
         var media = Media(item);
         var files = item.Media.Concat(text.Players).ExceptBy(media.Select(it => it.Url), it => it.Address);
-        return title is null
-            ? (null, new(link, DropCodes.Empty))
-            : (
-                new(
-                    Id: item.Id,
-                    Title: title,
-                    Body: Enclosures.AppendLinks(text.WithDescriptions(title), files),
-                    Plain: text.Plain,
-                    Link: link,
-                    Published: item.Published?.Instant,
-                    Language: item.Language,
-                    Authors: item.Authors,
-                    Pictures: pictures,
-                    Digest: ReadItems.DigestOf(item)
-                )
-                {
-                    Media = media,
-                },
-                null
-            );
+        if (title is null)
+        {
+            return (null, new(link, DropCodes.Empty));
+        }
+
+        return (
+            new(
+                Id: item.Id,
+                Title: title,
+                Body: Enclosures.AppendLinks(text.WithDescriptions(title), files),
+                Plain: text.Plain,
+                Link: link,
+                Published: item.Published?.Instant,
+                Language: item.Language,
+                Authors: item.Authors,
+                Pictures: pictures,
+                Digest: ReadItems.DigestOf(item)
+            )
+            {
+                Media = media,
+            },
+            null
+        );
     }
 
     /// <summary>The sound and films of a podcast, at most as many as an update can have.</summary>
-    private static ImmutableArray<MediaLink> Media(FeedItem item) =>
-        [
-            .. (
-                from it in item.Media
-                let kind = it.Type?.Split('/')[0].ToLowerInvariant()
-                where
-                    kind is "audio" or "video"
-                    && it.Address.Length <= MediaLink.LongestUrl
-                    && it.Type!.Length <= MediaLink.LongestType
-                select new MediaLink(
-                    kind == "audio" ? MediaKind.Sound : MediaKind.Film,
-                    it.Address,
-                    it.Seconds,
-                    null,
-                    it.Type,
-                    it.Length is > 0 ? it.Length : null
-                )
-            ).Take(MediaLink.Most),
-        ];
+    private static ImmutableArray<MediaLink> Media(FeedItem item)
+    {
+        var links =
+            from file in item.Media
+            let kind = file.Type?.Split('/')[0].ToLowerInvariant()
+            where
+                kind is "audio" or "video"
+                && file.Address.Length <= MediaLink.LongestUrl
+                && file.Type!.Length <= MediaLink.LongestType
+            select new MediaLink(
+                kind == "audio" ? MediaKind.Sound : MediaKind.Film,
+                file.Address,
+                file.Seconds,
+                null,
+                file.Type,
+                file.Length is > 0 ? file.Length : null
+            );
+        return [.. links.Take(MediaLink.Most)];
+    }
 
     /// <summary>True if a program generated the title: posts in social media have none. Elsewhere people write titles.</summary>
     private static bool HasMadeTitle(FeedItem item) =>

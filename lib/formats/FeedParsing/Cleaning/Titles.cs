@@ -20,15 +20,22 @@ internal static partial class Titles
     public static string? Of(string? given, string text, bool isMade)
     {
         var title = Line(given);
-        var isSaying =
+        var isMeaningful =
             title.Length > 0
             && !IsNone().IsMatch(title)
             && !(isMade && SaysNothing().IsMatch(title))
             && !IsStem(title, text, isMade);
-        return isSaying && title.Length <= LongestGiven ? title
-            : text.Length > 0 ? Sentence(text, Longest)
-            : isSaying ? Cut(title, LongestGiven)
-            : null;
+        if (isMeaningful && title.Length <= LongestGiven)
+        {
+            return title;
+        }
+
+        if (text.Length > 0)
+        {
+            return Sentence(text, Longest);
+        }
+
+        return isMeaningful ? Cut(title, LongestGiven) : null;
     }
 
     /// <summary>A title for pictures without a text.</summary>
@@ -50,18 +57,22 @@ internal static partial class Titles
     private static bool IsStem(string title, string text, bool isMade)
     {
         var stem = Line(
-            title.EndsWith('…') ? title[..^1]
-            : title.EndsWith("...", StringComparison.Ordinal) ? title[..^3]
-            : title.Length > Longest ? title
-            : null
+            title switch
+            {
+                [.., '…'] => title[..^1],
+                [.., '.', '.', '.'] => title[..^3],
+                { Length: > Longest } => title,
+                _ => null,
+            }
         );
         var beginning = Line(text.Length > 2 * LongestGiven ? text[..(2 * LongestGiven)] : text);
-        return stem.Length > 0
-            && beginning.StartsWith(stem, StringComparison.OrdinalIgnoreCase)
-            && (
-                isMade
-                || (beginning.Length > stem.Length && char.IsLetter(stem[^1]) && char.IsLetter(beginning[stem.Length]))
-            );
+        if (stem.Length == 0 || !beginning.StartsWith(stem, StringComparison.OrdinalIgnoreCase))
+        {
+            return false;
+        }
+
+        return isMade
+            || (beginning.Length > stem.Length && char.IsLetter(stem[^1]) && char.IsLetter(beginning[stem.Length]));
     }
 
     /// <summary>The first sentence, shortened if necessary.</summary>

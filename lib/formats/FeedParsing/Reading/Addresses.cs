@@ -44,9 +44,12 @@ internal static class Addresses
     {
         var site = home is null ? feed : new Uri(home);
         var page = item is null ? site : new Uri(item);
-        return at != feed || site.Host == feed.Host || page.Host == feed.Host ? at
-            : page.Host == site.Host ? page
-            : site;
+        if (at != feed || site.Host == feed.Host || page.Host == feed.Host)
+        {
+            return at;
+        }
+
+        return page.Host == site.Host ? page : site;
     }
 
     public static bool IsOnTheWeb(Uri address) => Links.IsOnTheWeb(address);

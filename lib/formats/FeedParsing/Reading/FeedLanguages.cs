@@ -12,7 +12,7 @@ internal static class FeedLanguages
             "nno" => "nn",
             "sme" => "se",
             "eng" => "en",
-            { Length: 2 or 3 } it when it.All(char.IsAsciiLetter) => it,
+            { Length: 2 or 3 } code when code.All(char.IsAsciiLetter) => code,
             _ => null,
         };
 

@@ -11,13 +11,17 @@ internal sealed class FlawList
 {
     private readonly Dictionary<string, Flaw> _flaws = new(StringComparer.Ordinal);
 
-    public void Add(string code, string detail) =>
-        _flaws[code] = _flaws.TryGetValue(code, out var known)
-            ? known with
-            {
-                Count = known.Count + 1,
-            }
-            : new(code, detail, 1);
+    public void Add(string code, string detail)
+    {
+        if (_flaws.TryGetValue(code, out var known))
+        {
+            _flaws[code] = known with { Count = known.Count + 1 };
+        }
+        else
+        {
+            _flaws[code] = new(code, detail, 1);
+        }
+    }
 
     public bool Has(string code) => _flaws.ContainsKey(code);
 

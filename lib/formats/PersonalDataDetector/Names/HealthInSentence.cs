@@ -19,11 +19,16 @@ internal sealed class HealthInSentence(Sentence sentence, string known, bool isN
         var after = places.AsSpan().BinarySearch(name.Last + 1);
         before = (before < 0 ? ~before : before) - 1;
         after = after < 0 ? ~after : after;
-        Word? left = before >= 0 ? words[places[before]] : null,
-            right = after < places.Length ? words[places[after]] : null;
-        return left is null || right is null ? left ?? right
-            : words[name.First].From - left.Value.To <= right.Value.From - words[name.Last].To ? left
-            : right;
+        Word? left = before >= 0 ? words[places[before]] : null;
+        Word? right = after < places.Length ? words[places[after]] : null;
+        if (left is null || right is null)
+        {
+            return left ?? right;
+        }
+
+        var leftDistance = words[name.First].From - left.Value.To;
+        var rightDistance = right.Value.From - words[name.Last].To;
+        return leftDistance <= rightDistance ? left : right;
     }
 
     private static int[] Where(Sentence sentence, Func<Word, bool> holds, bool isNews) =>

@@ -133,6 +133,6 @@ internal static class HealthOfPersons
     }
 
     /// <summary>Ignores differences in white space and line breaks.</summary>
-    private static string HashOf(string said) =>
-        Digest.Of(string.Join(' ', said.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)));
+    private static string HashOf(string text) =>
+        Digest.Of(string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)));
 }

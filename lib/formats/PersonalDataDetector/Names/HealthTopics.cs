@@ -79,9 +79,9 @@ internal static class HealthTopics
     private static bool SaysWhatSomebodyIs(IReadOnlyList<Word> words) =>
         Enumerable
             .Range(1, Math.Max(0, words.Count - 1))
-            .Any(it =>
-                states.Contains(words[it].Text)
-                && (IsName(words, it - 1) || (words[it - 1].Text == "som" && IsName(words, it - 2)))
+            .Any(index =>
+                states.Contains(words[index].Text)
+                && (IsName(words, index - 1) || (words[index - 1].Text == "som" && IsName(words, index - 2)))
             );
 
     private static bool IsName(IReadOnlyList<Word> words, int at) =>

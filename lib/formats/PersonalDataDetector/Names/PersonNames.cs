@@ -58,14 +58,11 @@ internal static class PersonNames
             first++;
         }
 
-        return first == last
-                ? (
-                    IsGiven(words[first].Text) && !(first == 0 && NameWords.AlsoWords.Contains(words[first].Text))
-                        ? (first, last)
-                        : null
-                )
-            : first > 0 || IsGiven(words[first].Text) || IsSurname(words[last].Text) ? (first, last)
-            : null;
+        var isName =
+            first == last
+                ? IsGiven(words[first].Text) && !(first == 0 && NameWords.AlsoWords.Contains(words[first].Text))
+                : first > 0 || IsGiven(words[first].Text) || IsSurname(words[last].Text);
+        return isName ? (first, last) : null;
     }
 
     private static bool IsGiven(string word) =>

@@ -35,7 +35,8 @@ internal static class Sentences
     {
         var gap = text.AsSpan(last.To..next.From);
         var line = gap.IndexOf('\n');
-        return (line >= 0 && (gap[(line + 1)..].Contains('\n') || gap[line..].ContainsAny(beginnings)))
+        var startsBlock = line >= 0 && (gap[(line + 1)..].Contains('\n') || gap[line..].ContainsAny(beginnings));
+        return startsBlock
             || (next.IsCapital && gap.IndexOfAny(".!?") >= 0 && !last.IsInitial && !shortened.Contains(last.Text));
     }
 

@@ -51,7 +51,8 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
         // Programs other than spreadsheets save formulas without their results.
         var isUncomputed = hasFormula && (value is null || (value.Length == 0 && type != "str"));
         var text = inline ?? (isUncomputed ? new(CellMarks.Uncomputed) : Shown(type, value ?? "", style.Numbers));
-        if ((characters += text.Plain.Length) > MostCharacters)
+        characters += text.Plain.Length;
+        if (characters > MostCharacters)
         {
             throw new ListFileException(ListFileError.TooLargeUnpacked);
         }

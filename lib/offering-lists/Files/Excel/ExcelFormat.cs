@@ -36,12 +36,11 @@ internal sealed partial class ExcelFormat
             .ToLowerInvariant()
             .Replace("general", "", StringComparison.Ordinal);
         var days = DayLetters().Matches(parts).Select(it => it.Length).ToArray();
-        (hasWeekday, hasDay) = (days.Any(it => it > 2), days.Any(it => it <= 2));
-        (hasMonth, hasYear, hasTime) = (
-            parts.Contains("mmm", StringComparison.Ordinal),
-            parts.Contains('y'),
-            parts.Contains('h')
-        );
+        hasWeekday = days.Any(it => it > 2);
+        hasDay = days.Any(it => it <= 2);
+        hasMonth = parts.Contains("mmm", StringComparison.Ordinal);
+        hasYear = parts.Contains('y');
+        hasTime = parts.Contains('h');
         ShowsNothing = code.Replace("\"\"", "", StringComparison.Ordinal).Trim() == ";;;";
         numbers = code is "" or "@" || code.Equals("general", StringComparison.OrdinalIgnoreCase) ? null : new(code);
     }
@@ -53,42 +52,46 @@ internal sealed partial class ExcelFormat
 
     /// <summary>The format with a number; the workbook has codes only for those that are not built in (ECMA-376, part 1, 18.8.30).</summary>
     public static ExcelFormat Of(int number, string? code) =>
-        new(
-            code is { Length: <= LongestCode }
-                ? code
-                : number switch
-                {
-                    1 => "0",
-                    2 => "0.00",
-                    3 or 37 or 38 or 41 => "#,##0",
-                    4 or 39 or 40 or 43 => "#,##0.00",
-                    5 or 6 or 42 => "#,##0 \"kr\"",
-                    7 or 8 or 44 => "#,##0.00 \"kr\"",
-                    9 => "0%",
-                    10 => "0.00%",
-                    14 or 15 => "dd.mm.yyyy",
-                    16 => "d.mmm",
-                    17 => "mmm.yy",
-                    >= 18 and <= 21 or 46 => "hh:mm",
-                    22 => "dd.mm.yyyy hh:mm",
-                    45 or 47 => "mm:ss",
-                    _ => "",
-                }
-        );
+        new(code is { Length: <= LongestCode } ? code : BuiltInCode(number));
 
     /// <summary>Shows a number. Excel stores dates as days, and times as parts of a day.</summary>
     /// <param name="number">The cell's value.</param>
     /// <param name="firstDay">The day from which the workbook counts, in days after 30 December 1899.</param>
-    public string Show(double number, int firstDay) =>
-        HasDate || hasTime
-            ? number is >= 0 and <= LastDay
-                ? Moment(number, firstDay)
-                : Plain(number)
-            : numbers is { IsValid: true }
-            && Math.Abs(number) < (numbers.IsDateTimeFormat || numbers.IsTimeSpanFormat ? 1 : 1e15)
-            && number >= 0
-                ? numbers.Format(number, norwegian)
-                : Plain(number);
+    public string Show(double number, int firstDay)
+    {
+        if (HasDate || hasTime)
+        {
+            return number is >= 0 and <= LastDay ? Moment(number, firstDay) : Plain(number);
+        }
+
+        if (numbers is not { IsValid: true })
+        {
+            return Plain(number);
+        }
+
+        var limit = numbers.IsDateTimeFormat || numbers.IsTimeSpanFormat ? 1 : 1e15;
+        return number >= 0 && number < limit ? numbers.Format(number, norwegian) : Plain(number);
+    }
+
+    private static string BuiltInCode(int number) =>
+        number switch
+        {
+            1 => "0",
+            2 => "0.00",
+            3 or 37 or 38 or 41 => "#,##0",
+            4 or 39 or 40 or 43 => "#,##0.00",
+            5 or 6 or 42 => "#,##0 \"kr\"",
+            7 or 8 or 44 => "#,##0.00 \"kr\"",
+            9 => "0%",
+            10 => "0.00%",
+            14 or 15 => "dd.mm.yyyy",
+            16 => "d.mmm",
+            17 => "mmm.yy",
+            >= 18 and <= 21 or 46 => "hh:mm",
+            22 => "dd.mm.yyyy hh:mm",
+            45 or 47 => "mm:ss",
+            _ => "",
+        };
 
     private static string Plain(double number) => number.ToString("0.#########", norwegian);
 
@@ -117,7 +120,8 @@ internal sealed partial class ExcelFormat
     private static CultureInfo Norwegian()
     {
         var culture = (CultureInfo)CultureInfo.InvariantCulture.Clone();
-        (culture.NumberFormat.NumberDecimalSeparator, culture.NumberFormat.NumberGroupSeparator) = (",", " ");
+        culture.NumberFormat.NumberDecimalSeparator = ",";
+        culture.NumberFormat.NumberGroupSeparator = " ";
         return CultureInfo.ReadOnly(culture);
     }
 

@@ -59,7 +59,8 @@ internal sealed class ExcelSheet(SeenTable table, SheetLayout layout, ExcelCells
             }
             else if (!isInvisible)
             {
-                (cells[Math.Min(column, Width - 1)], hasAny) = (text, true);
+                cells[Math.Min(column, Width - 1)] = text;
+                hasAny = true;
             }
         }
 

@@ -12,7 +12,7 @@ internal readonly record struct CellStyle(ExcelFormat Numbers, bool IsStruck, bo
 internal sealed class ExcelStyles
 {
     /// <summary>Excel allows no more formats of any kind.</summary>
-    private const int Most = 65_536;
+    private const int MostInGroup = 65_536;
 
     private readonly Dictionary<int, string> codes = [];
     private readonly List<(bool IsStruck, bool IsWhite)> fonts = [];
@@ -29,7 +29,7 @@ internal sealed class ExcelStyles
         using var xml = part;
         foreach (var group in xml?.Children() ?? [])
         {
-            foreach (var (index, _) in xml!.Children().Take(Most).Index())
+            foreach (var (index, _) in xml!.Children().Take(MostInGroup).Index())
             {
                 styles.Add(xml!, group, index);
             }
@@ -75,16 +75,7 @@ internal sealed class ExcelStyles
                 fonts.Add(FontOf(xml));
                 break;
             case "fills":
-                isBlank.Add(
-                    xml.Children()
-                        .All(it =>
-                            it == "patternFill"
-                            && (
-                                xml.Attribute("patternType") is null or "none"
-                                || xml.Children("fgColor").Any(_ => IsWhite(xml))
-                            )
-                        )
-                );
+                isBlank.Add(xml.Children().All(it => it == "patternFill" && IsBlankPattern(xml)));
                 break;
             case "cellXfs":
                 cells.Add((xml.Number("numFmtId") ?? 0, xml.Number("fontId") ?? 0, xml.Number("fillId") ?? 0));
@@ -94,6 +85,9 @@ internal sealed class ExcelStyles
                 break;
         }
     }
+
+    private static bool IsBlankPattern(XmlReader xml) =>
+        xml.Attribute("patternType") is null or "none" || xml.Children("fgColor").Any(_ => IsWhite(xml));
 
     /// <summary>The first colour of a theme is its background.</summary>
     private static bool IsWhite(XmlReader xml) =>

@@ -54,13 +54,16 @@ internal sealed class SheetLayout
     public bool Hides(int column) => column < Columns && hidden[column];
 
     /// <summary>The column of a reference such as <c>C7</c>, from 0; null if it has none.</summary>
-    public static int? ColumnOf(string? reference) =>
-        reference is [var first, ..] && char.IsAsciiLetter(first)
-            ? reference
-                .TakeWhile(char.IsAsciiLetter)
-                .Take(3)
-                .Aggregate(0, (sum, it) => (sum * 26) + char.ToUpperInvariant(it) - 'A' + 1) - 1
-            : null;
+    public static int? ColumnOf(string? reference)
+    {
+        if (reference is not [var first, ..] || !char.IsAsciiLetter(first))
+        {
+            return null;
+        }
+
+        var letters = reference.TakeWhile(char.IsAsciiLetter).Take(3);
+        return letters.Aggregate(0, (sum, it) => (sum * 26) + char.ToUpperInvariant(it) - 'A' + 1) - 1;
+    }
 
     private void ReadColumns(XmlReader xml)
     {

@@ -42,7 +42,8 @@ internal sealed class WordStyles
         TextLook look = default;
         for (var step = 0; step < LongestChain && id is not null && styles.TryGetValue(id, out var style); step++)
         {
-            (look, id) = (look.Over(style.Look), style.BasedOn);
+            look = look.Over(style.Look);
+            id = style.BasedOn;
         }
 
         return look;

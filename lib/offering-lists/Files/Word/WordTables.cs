@@ -107,11 +107,11 @@ internal sealed class WordTables(WordStyles styles)
 
     private void Keep(string paragraph)
     {
-        var said = paragraph.Length > LongestParagraph ? $"{paragraph[..LongestParagraph]}…" : paragraph;
-        captions = [.. captions.TakeLast(MostCaptions - 1), said];
+        var caption = paragraph.Length > LongestParagraph ? $"{paragraph[..LongestParagraph]}…" : paragraph;
+        captions = [.. captions.TakeLast(MostCaptions - 1), caption];
         if (paragraphs.Count < MostParagraphs)
         {
-            paragraphs.Add(said);
+            paragraphs.Add(caption);
         }
     }
 
@@ -123,9 +123,9 @@ internal sealed class WordTables(WordStyles styles)
             {
                 WordText text = new(styles, ReadTable);
                 text.Read(xml);
-                if (element == "p" && text.ToString() is { Length: > 0 } said)
+                if (element == "p" && text.ToString() is { Length: > 0 } caption)
                 {
-                    Keep(said);
+                    Keep(caption);
                 }
             }
             else
@@ -145,25 +145,34 @@ internal sealed class WordTables(WordStyles styles)
         {
             if (ReadRow(xml, index + 1, ref above) is { } row)
             {
-                table.Rows.Add(++keptRows <= MostRows ? row : throw new ListFileException(ListFileError.TooManyRows));
+                keptRows++;
+                if (keptRows > MostRows)
+                {
+                    throw new ListFileException(ListFileError.TooManyRows);
+                }
+
+                table.Rows.Add(row);
             }
         }
 
         if (table.Rows.Count > 0)
         {
-            tables.Add(
-                tables.Count < ListFiles.MostTables ? table : throw new ListFileException(ListFileError.TooManyTables)
-            );
+            if (tables.Count >= ListFiles.MostTables)
+            {
+                throw new ListFileException(ListFileError.TooManyTables);
+            }
+
+            tables.Add(table);
         }
 
         // A larger one is a list of its own, and the table around it only lays out the page.
-        return
-            table.Rows.Count > MostRowsInCell || (table.Rows.Count > 1 && table.Rows.Exists(it => it.Cells.Length > 2))
-            ? ""
-            : string.Join(
-                '\n',
-                table.Rows.Where(it => !it.IsHidden).Select(row => string.Join(' ', row.Cells.Select(it => it.Text)))
-            );
+        if (table.Rows.Count > MostRowsInCell || (table.Rows.Count > 1 && table.Rows.Exists(it => it.Cells.Length > 2)))
+        {
+            return "";
+        }
+
+        var visibleRows = table.Rows.Where(it => !it.IsHidden);
+        return string.Join('\n', visibleRows.Select(row => string.Join(' ', row.Cells.Select(it => it.Text))));
     }
 
     /// <summary>Reads a row; null if it has no text of its own, or was deleted with tracked changes.</summary>
@@ -182,38 +191,30 @@ internal sealed class WordTables(WordStyles styles)
                 foreach (var property in xml.Children())
                 {
                     column = property == "gridBefore" ? Math.Clamp(xml.Number("val") ?? 0, 0, WidestCell) : column;
-                    (isDeleted, isHidden) = (
-                        isDeleted || property == "del",
-                        isHidden || (property == "hidden" && xml.IsOn())
-                    );
+                    isDeleted = isDeleted || property == "del";
+                    isHidden = isHidden || (property == "hidden" && xml.IsOn());
                 }
 
                 continue;
             }
 
-            var (text, span, from) = ReadCell(xml);
+            var (text, span, merge) = ReadCell(xml);
             var start = column;
             var own = text.ToString();
             column += span;
-            (hasText, hasHiddenText) = (
-                hasText || (from is null && own.Length > 0),
-                hasHiddenText || text.HasHiddenText
-            );
-            if (from == "hMerge" && cells.Count > 0)
+            hasText = hasText || (merge is null && own.Length > 0);
+            hasHiddenText = hasHiddenText || text.HasHiddenText;
+            if (merge == "hMerge" && cells.Count > 0)
             {
                 cells[^1] = cells[^1] with { End = column };
             }
             else
             {
-                cells.Add(
-                    new(
-                        from == "vMerge"
-                            ? above.FirstOrDefault(it => it.Start <= start && start < it.End).Text ?? ""
-                            : own,
-                        start,
-                        column
-                    )
-                );
+                var shown =
+                    merge == "vMerge"
+                        ? above.FirstOrDefault(it => it.Start <= start && start < it.End).Text ?? ""
+                        : own;
+                cells.Add(new(shown, start, column));
             }
         }
 
@@ -250,10 +251,13 @@ internal sealed class WordTables(WordStyles styles)
     /// <summary>The children with these names. Rows and cells can also stand in the fields of a form.</summary>
     private static IEnumerable<string> Within(XmlReader xml, params string[] names) =>
         xml.Children()
-            .SelectMany(it =>
-                names.Contains(it) ? [it]
-                : it is "sdt" or "sdtContent" or "customXml" ? Within(xml, names)
-                : []
+            .SelectMany(child =>
+                child switch
+                {
+                    _ when names.Contains(child) => [child],
+                    "sdt" or "sdtContent" or "customXml" => Within(xml, names),
+                    _ => [],
+                }
             );
 
     private sealed record Row(int Number, WordCell[] Cells, bool IsHidden, bool HasHiddenText);

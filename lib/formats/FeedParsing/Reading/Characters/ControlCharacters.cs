@@ -15,15 +15,18 @@ internal static class ControlCharacters
     /// </summary>
     public static string AsMeant(string text)
     {
-        var first = text.AsSpan().IndexOfAnyInRange('\u0080', '\u009F') is >= 0 and var high ? high : text.Length;
-        first = Math.Min(first, text.AsSpan().IndexOfAny(separators) is >= 0 and var low ? low : text.Length);
-        return first == text.Length ? text : string.Create(text.Length, text, static (meant, given) =>
+        if (!text.AsSpan().ContainsAnyInRange('\u0080', '\u009F') && !text.AsSpan().ContainsAny(separators))
+        {
+            return text;
+        }
+
+        return string.Create(text.Length, text, static (meant, given) =>
+        {
+            for (var i = 0; i < meant.Length; i++)
             {
-                for (var i = 0; i < meant.Length; i++)
-                {
-                    meant[i] = AsMeant(given[i]);
-                }
-            });
+                meant[i] = AsMeant(given[i]);
+            }
+        });
     }
 
     /// <summary>The same for one character.</summary>

@@ -73,14 +73,23 @@ internal static partial class FeedDates
         return zone.Length > 0 && EndsWithTime().IsMatch(text) ? $"{text} {zone}" : text;
     }
 
-    private static FeedDate? Seconds(string text) =>
-        Digits().IsMatch(text) && long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-            ? text.Length is 9 or 10
-                ? new(DateTimeOffset.FromUnixTimeSeconds(number), false)
-                : text.Length is 12 or 13
-                    ? new(DateTimeOffset.FromUnixTimeMilliseconds(number), false)
-                    : null
-            : null;
+    private static FeedDate? Seconds(string text)
+    {
+        if (
+            !Digits().IsMatch(text)
+            || !long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+        )
+        {
+            return null;
+        }
+
+        return text.Length switch
+        {
+            9 or 10 => new(DateTimeOffset.FromUnixTimeSeconds(number), false),
+            12 or 13 => new(DateTimeOffset.FromUnixTimeMilliseconds(number), false),
+            _ => null,
+        };
+    }
 
     private static FeedDate? Iso(string text, string? language)
     {
@@ -119,16 +128,19 @@ internal static partial class FeedDates
         }
 
         var numbers = NumericForm().Match(rest);
-        return numbers.Success
-            ? Date(
-                Year(numbers.Groups["year"].Value),
-                Number(numbers, "month"),
-                Number(numbers, "day"),
-                clock.Success ? Clock.Of(clock) : null,
-                zone,
-                language
-            )
-            : null;
+        if (!numbers.Success)
+        {
+            return null;
+        }
+
+        return Date(
+            Year(numbers.Groups["year"].Value),
+            Number(numbers, "month"),
+            Number(numbers, "day"),
+            clock.Success ? Clock.Of(clock) : null,
+            zone,
+            language
+        );
     }
 
     private static (int Year, int Month, int Day, string After)? MonthByName(string text)
@@ -171,9 +183,17 @@ internal static partial class FeedDates
         }
 
         local += clock?.Time ?? TimeSpan.Zero;
-        return Zones.Offset(zone, local) is { } offset ? new(new(local - offset, TimeSpan.Zero), clock is null)
-            : FeedLanguages.IsOfNorway(language) ? new(Oslo.InstantAt(local), clock is null)
-            : new(new(local, TimeSpan.Zero), clock is null);
+        if (Zones.Offset(zone, local) is { } offset)
+        {
+            return new(new(local - offset, TimeSpan.Zero), clock is null);
+        }
+
+        if (FeedLanguages.IsOfNorway(language))
+        {
+            return new(Oslo.InstantAt(local), clock is null);
+        }
+
+        return new(new(local, TimeSpan.Zero), clock is null);
     }
 
     private static int? Number(Match match, string group) =>
@@ -182,16 +202,21 @@ internal static partial class FeedDates
             : null;
 
     /// <summary>Two digits up to 49 belong to this century; three digits are counted from 1900 (RFC 2822, 4.3).</summary>
-    private static int? Year(string digits) =>
-        int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var year)
-            ? digits.Length switch
-            {
-                2 => year < 50 ? 2000 + year : 1900 + year,
-                3 => 1900 + year,
-                4 => year,
-                _ => null,
-            }
-            : null;
+    private static int? Year(string digits)
+    {
+        if (!int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var year))
+        {
+            return null;
+        }
+
+        return digits.Length switch
+        {
+            2 => year < 50 ? 2000 + year : 1900 + year,
+            3 => 1900 + year,
+            4 => year,
+            _ => null,
+        };
+    }
 
     /// <summary>A time of day. The second may be 60, for leap seconds.</summary>
     private sealed record Clock(int Hour, int Minute, int Second, TimeSpan Fraction)

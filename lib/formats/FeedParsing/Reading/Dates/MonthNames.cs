@@ -24,10 +24,14 @@ internal static class MonthNames
     ).ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The number of a month from 1; null for other words. Sámi case endings are ignored.</summary>
-    public static int? Number(string name) =>
-        numbers.TryGetValue(name, out var number) ? number
-        : name.IndexOf("mánu", StringComparison.OrdinalIgnoreCase) is > 2 and var stem
-        && numbers.TryGetValue(name[..stem], out number)
-            ? number
-        : null;
+    public static int? Number(string name)
+    {
+        if (numbers.TryGetValue(name, out var number))
+        {
+            return number;
+        }
+
+        var stemLength = name.IndexOf("mánu", StringComparison.OrdinalIgnoreCase);
+        return stemLength > 2 && numbers.TryGetValue(name[..stemLength], out number) ? number : null;
+    }
 }

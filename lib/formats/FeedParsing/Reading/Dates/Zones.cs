@@ -40,21 +40,16 @@ internal static class Zones
         if (name is ['+' or '-', ..])
         {
             var digits = name[1..].Replace(":", "", StringComparison.Ordinal);
-            return
-                int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-                && digits.Length is >= 1 and <= 4
-                && (digits.Length <= 2 ? new TimeSpan(number, 0, 0) : new TimeSpan(number / 100, number % 100, 0))
-                    is var size
-                && size <= TimeSpan.FromHours(14)
-                ? name[0] == '-'
-                    ? -size
-                    : size
-                : null;
+            var size = HoursAndMinutes(digits);
+            return name[0] == '-' ? -size : size;
         }
 
-        return hours.TryGetValue(name, out var known) ? TimeSpan.FromHours(known)
-            : name is [var letter] && char.IsAsciiLetterUpper(letter) ? TimeSpan.Zero
-            : null;
+        if (hours.TryGetValue(name, out var known))
+        {
+            return TimeSpan.FromHours(known);
+        }
+
+        return name is [var letter] && char.IsAsciiLetterUpper(letter) ? TimeSpan.Zero : null;
     }
 
     private static TimeZoneInfo? Place(string zone) =>
@@ -62,4 +57,16 @@ internal static class Zones
         && TimeZoneInfo.TryFindSystemTimeZoneById(zone.Trim(), out var place)
             ? place
             : null;
+
+    /// <summary>Reads "2", "02" or "0230"; null for anything else, and above 14 hours.</summary>
+    private static TimeSpan? HoursAndMinutes(string digits)
+    {
+        if (digits.Length > 4 || !int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
+        {
+            return null;
+        }
+
+        var size = digits.Length <= 2 ? new TimeSpan(number, 0, 0) : new TimeSpan(number / 100, number % 100, 0);
+        return size <= TimeSpan.FromHours(14) ? size : null;
+    }
 }

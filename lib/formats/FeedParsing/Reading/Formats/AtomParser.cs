@@ -116,24 +116,48 @@ internal static class AtomParser
     }
 
     /// <summary>A title without a type is plain text (RFC 4287, 3.1), but many feeds have HTML in it.</summary>
-    private static string? Title(Element? title) =>
-        title is null ? null
-        : title.HasElements ? FeedHeading.OneLine(title.Text)
-        : FeedHeading.OfHtml(Unpacked(title));
+    private static string? Title(Element? title)
+    {
+        if (title is null)
+        {
+            return null;
+        }
+
+        return title.HasElements ? FeedHeading.OneLine(title.Text) : FeedHeading.OfHtml(Unpacked(title));
+    }
 
     /// <summary>The content as HTML (RFC 4287, 4.1.3); null if it is not text.</summary>
     private static string? Html(Element? content)
     {
-        var type = content?["type"]?.Trim().ToLowerInvariant() ?? "text";
-        var isPacked = IsPacked(content);
-        var html =
-            content is null || (isPacked && !type.StartsWith("text", StringComparison.Ordinal)) ? null
-            : type is "xhtml" or "application/xhtml+xml" || content.HasElements ? content.Html
-            : Unpacked(content) is not { } text ? null
-            : type is "html" or "text/html" || FeedHeading.LooksLikeHtml(text) ? text
-            : type is "text" or "text/plain" ? FeedHeading.AsHtml(text)
-            : null;
+        if (content is null)
+        {
+            return null;
+        }
+
+        var type = content["type"]?.Trim().ToLowerInvariant() ?? "text";
+        if (IsPacked(content) && !type.StartsWith("text", StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        var isMarkup = type is "xhtml" or "application/xhtml+xml" || content.HasElements;
+        var html = isMarkup ? content.Html : TextAsHtml(Unpacked(content), type);
         return string.IsNullOrWhiteSpace(html) ? null : html;
+    }
+
+    private static string? TextAsHtml(string? text, string type)
+    {
+        if (text is null)
+        {
+            return null;
+        }
+
+        if (type is "html" or "text/html" || FeedHeading.LooksLikeHtml(text))
+        {
+            return text;
+        }
+
+        return type is "text" or "text/plain" ? FeedHeading.AsHtml(text) : null;
     }
 
     /// <summary>Decodes Base64, which Atom 0.3 allows for text (3.1.2); null if it is invalid.</summary>

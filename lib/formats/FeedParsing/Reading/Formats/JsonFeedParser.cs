@@ -136,27 +136,31 @@ internal static class JsonFeedParser
             .Select(it => Addresses.Whole(it, reading.Address, reading.Flaws))
             .OfType<string>()
             .Select(it => new FeedMedia(it, Type: null, Length: null, IsImage: true, Title: null));
-        var files = item.Listed("attachments")
-            .Select(json =>
-                Addresses.Whole(json.Text("url"), reading.Address, reading.Flaws) is { } address
-                    ? new FeedMedia(
-                        address,
-                        json.Text("mime_type"),
-                        json.Property("size_in_bytes") is { ValueKind: JsonValueKind.Number } size
-                        && size.TryGetInt64(out var bytes)
-                            ? bytes
-                            : null,
-                        json.Text("mime_type")?.StartsWith("image/", StringComparison.OrdinalIgnoreCase) == true,
-                        FeedHeading.OneLine(json.Text("title")),
-                        json.Property("duration_in_seconds") is { ValueKind: JsonValueKind.Number } time
-                        && time.TryGetInt32(out var seconds)
-                        && seconds > 0
-                            ? seconds
-                            : null
-                    )
-                    : null
-            );
+        var files = item.Listed("attachments").Select(it => Attachment(it, reading));
         return [.. pictures.Concat(files.OfType<FeedMedia>()).DistinctBy(it => it.Address).Take(100)];
+    }
+
+    private static FeedMedia? Attachment(JsonElement json, Reading reading)
+    {
+        if (Addresses.Whole(json.Text("url"), reading.Address, reading.Flaws) is not { } address)
+        {
+            return null;
+        }
+
+        var type = json.Text("mime_type");
+        long? length =
+            json.Property("size_in_bytes") is { ValueKind: JsonValueKind.Number } size
+            && size.TryGetInt64(out var bytes)
+                ? bytes
+                : null;
+        var isImage = type?.StartsWith("image/", StringComparison.OrdinalIgnoreCase) == true;
+        int? duration =
+            json.Property("duration_in_seconds") is { ValueKind: JsonValueKind.Number } time
+            && time.TryGetInt32(out var seconds)
+            && seconds > 0
+                ? seconds
+                : null;
+        return new(address, type, length, isImage, FeedHeading.OneLine(json.Text("title")), duration);
     }
 
     private static JsonElement? Property(this JsonElement of, string name) =>

@@ -20,7 +20,8 @@ internal static class JsonRepair
             if (inText)
             {
                 mended.Append(c < ' ' ? ' ' : c);
-                (inText, escaped) = (escaped || c != '"', !escaped && c == '\\');
+                inText = escaped || c != '"';
+                escaped = !escaped && c == '\\';
                 continue;
             }
 

@@ -7,7 +7,7 @@ namespace NetworkBackend.Sources.Reading.Formats;
 /// <summary>Finds the files of an item: enclosures, and Yahoo's media elements.</summary>
 internal static class MediaParser
 {
-    private const int Most = 100;
+    private const int MostMedia = 100;
 
     /// <summary>The longest sound or film in seconds: a week. Other numbers are no length.</summary>
     private const int LongestPart = 7 * 24 * 60 * 60;
@@ -31,7 +31,7 @@ internal static class MediaParser
                 )
                 .OfType<FeedMedia>()
                 .DistinctBy(it => it.Address)
-                .Take(Most),
+                .Take(MostMedia),
         ];
 
     /// <summary>The pictures that stand for a film or an episode.</summary>
@@ -48,19 +48,26 @@ internal static class MediaParser
         string? length,
         Uri at,
         Reading reading
-    ) =>
-        Addresses.Whole(address, at, reading.Flaws) is { } whole
-            ? new(
-                whole,
-                element["type"],
-                long.TryParse(length, NumberStyles.None, CultureInfo.InvariantCulture, out var bytes) ? bytes : null,
-                element.Name is "thumbnail" or "image"
-                    || element["medium"] == "image"
-                    || element["type"]?.StartsWith("image/", StringComparison.OrdinalIgnoreCase) == true,
-                FeedHeading.OfHtml(element.TextOf("media", "title") ?? element["title"]),
-                Duration(element["duration"]) ?? Duration(item.TextOf("itunes", "duration"))
-            )
-            : null;
+    )
+    {
+        if (Addresses.Whole(address, at, reading.Flaws) is not { } whole)
+        {
+            return null;
+        }
+
+        var isImage =
+            element.Name is "thumbnail" or "image"
+            || element["medium"] == "image"
+            || element["type"]?.StartsWith("image/", StringComparison.OrdinalIgnoreCase) == true;
+        return new(
+            whole,
+            element["type"],
+            long.TryParse(length, NumberStyles.None, CultureInfo.InvariantCulture, out var bytes) ? bytes : null,
+            isImage,
+            FeedHeading.OfHtml(element.TextOf("media", "title") ?? element["title"]),
+            Duration(element["duration"]) ?? Duration(item.TextOf("itunes", "duration"))
+        );
+    }
 
     /// <summary>Seconds, or hours, minutes and seconds with colons between them.</summary>
     private static int? Duration(string? text)
@@ -88,10 +95,10 @@ internal static class MediaParser
 /// <summary>Finds the names of authors, without their e-mail addresses.</summary>
 internal static class AuthorNames
 {
-    private const int Most = 20;
+    private const int MostNames = 20;
 
     public static ImmutableArray<string> Of(IEnumerable<string?> names) =>
-        [.. names.Select(Of).OfType<string>().Distinct(StringComparer.OrdinalIgnoreCase).Take(Most)];
+        [.. names.Select(Of).OfType<string>().Distinct(StringComparer.OrdinalIgnoreCase).Take(MostNames)];
 
     /// <summary>Handles <c>address (name)</c>, as in RSS, and <c>name &lt;address&gt;</c>.</summary>
     private static string? Of(string? name)

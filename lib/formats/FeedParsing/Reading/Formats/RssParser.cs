@@ -159,28 +159,18 @@ internal static class Rhythms
             _ => (TimeSpan?)null,
         };
         var frequency = Math.Max(1, Number(channel.TextOf("sy", "updatefrequency")) ?? 1);
-        return new(
-            minutes is > 0 ? TimeSpan.FromMinutes(minutes.Value) : period / frequency,
-            [
-                .. Listed(channel, "skiphours", "hour")
-                    .Select(Number)
-                    .OfType<int>()
-                    .Where(it => it <= 24)
-                    .Select(it => it % 24)
-                    .Distinct(),
-            ],
-            [
-                .. Listed(channel, "skipdays", "day")
-                    .Select(it =>
-                        Enum.TryParse<DayOfWeek>(it, ignoreCase: true, out var day) && Enum.IsDefined(day)
-                            ? day
-                            : (DayOfWeek?)null
-                    )
-                    .OfType<DayOfWeek>()
-                    .Distinct(),
-            ]
-        );
+        var interval = minutes is > 0 ? TimeSpan.FromMinutes(minutes.Value) : period / frequency;
+        var skippedHours = Listed(channel, "skiphours", "hour")
+            .Select(Number)
+            .OfType<int>()
+            .Where(it => it <= 24)
+            .Select(it => it % 24);
+        var skippedDays = Listed(channel, "skipdays", "day").Select(Weekday).OfType<DayOfWeek>();
+        return new(interval, [.. skippedHours.Distinct()], [.. skippedDays.Distinct()]);
     }
+
+    private static DayOfWeek? Weekday(string name) =>
+        Enum.TryParse<DayOfWeek>(name, ignoreCase: true, out var day) && Enum.IsDefined(day) ? day : null;
 
     private static IEnumerable<string> Listed(Element channel, string list, string name) =>
         channel.All("", list).SelectMany(it => it.All("", name)).Select(it => it.Text.Trim());

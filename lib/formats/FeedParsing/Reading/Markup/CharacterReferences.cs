@@ -92,20 +92,18 @@ internal static class CharacterReferences
 
     private static string? Named(string name, FlawList flaws)
     {
-        if (
-            name switch
-            {
-                "amp" => "&",
-                "lt" => "<",
-                "gt" => ">",
-                "quot" => "\"",
-                "apos" => "'",
-                _ => null,
-            } is
-            { } known
-        )
+        var predefined = name switch
         {
-            return known;
+            "amp" => "&",
+            "lt" => "<",
+            "gt" => ">",
+            "quot" => "\"",
+            "apos" => "'",
+            _ => null,
+        };
+        if (predefined is not null)
+        {
+            return predefined;
         }
 
         if (HtmlEntityProvider.Resolver.GetSymbol($"{name};") is { } html)
@@ -117,14 +115,14 @@ internal static class CharacterReferences
         return null;
     }
 
-    private static int? Number(ReadOnlySpan<char> digits) =>
-        digits is ['x' or 'X', .. var hex]
-            ? int.TryParse(hex, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var value)
-                ? value
-                : null
-            : int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out value)
-                ? value
-                : null;
+    private static int? Number(ReadOnlySpan<char> digits)
+    {
+        var isHex = digits is ['x' or 'X', ..];
+        var style = isHex ? NumberStyles.AllowHexSpecifier : NumberStyles.None;
+        return int.TryParse(isHex ? digits[1..] : digits, style, CultureInfo.InvariantCulture, out var value)
+            ? value
+            : null;
+    }
 
     /// <summary>The character of a number. HTML reads 128 to 159 as bytes of windows-1252.</summary>
     private static string Character(int number) =>

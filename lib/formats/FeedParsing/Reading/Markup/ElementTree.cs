@@ -127,28 +127,25 @@ internal sealed class ElementTree(FlawList flaws)
         {
             Close(tag);
         }
-        else if (
-            IsPart(tag)
-            && _open[^1]
-                is {
-                    Tag: "title"
-                        or "link"
-                        or "guid"
-                        or "pubdate"
-                        or "id"
-                        or "updated"
-                        or "published"
-                        or "category"
-                        or "description"
-                        or "summary"
-                } innermost
-            && !innermost.Element.HasElements
-        )
+        else if (IsPart(tag) && HoldsOnlyText(_open[^1].Tag) && !_open[^1].Element.HasElements)
         {
             flaws.Add(FlawCodes.Unclosed, "An element of the feed is not closed; it was closed where the next begins.");
             Pop();
         }
     }
+
+    private static bool HoldsOnlyText(string tag) =>
+        tag
+            is "title"
+                or "link"
+                or "guid"
+                or "pubdate"
+                or "id"
+                or "updated"
+                or "published"
+                or "category"
+                or "description"
+                or "summary";
 
     private string Pop()
     {

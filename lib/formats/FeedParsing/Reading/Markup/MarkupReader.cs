@@ -123,10 +123,12 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
         _at += 2;
         var name = Name();
         var end = text.IndexOfAny(['>', '<'], _at);
-        _at =
-            end < 0 ? text.Length
-            : text[end] == '>' ? end + 1
-            : end;
+        _at = end switch
+        {
+            < 0 => text.Length,
+            _ when text[end] == '>' => end + 1,
+            _ => end,
+        };
         return MarkupToken.End(name);
     }
 
