@@ -47,12 +47,11 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
             async session =>
             {
                 await session.Script("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY");
-                var (journal, snapshot) = (
-                    await session.Query(
-                        [new($"SELECT pg_export_snapshot() AS snapshot, {JournalState.Columns}", [])],
-                        row => (JournalState.Of(row), row.Text("snapshot"))
-                    )
-                )[0];
+                var rows = await session.Query(
+                    [new($"SELECT pg_export_snapshot() AS snapshot, {JournalState.Columns}", [])],
+                    row => (JournalState.Of(row), row.Text("snapshot"))
+                );
+                var (journal, snapshot) = rows[0];
                 await programs.Run(
                     "pg_dump",
                     [
@@ -191,14 +190,12 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
 
     private async Task<PostgresPrograms> Programs(PostgresDatabase database, CancellationToken cancellation)
     {
-        var version = (
-            await database.Read(
-                Statement.Of($"SELECT current_setting('server_version_num')::bigint / 10000 AS version"),
-                row => row.Long("version"),
-                cancellation
-            )
-        )[0];
-        return await PostgresPrograms.Find(options.Database!, (int)version);
+        var versions = await database.Read(
+            Statement.Of($"SELECT current_setting('server_version_num')::bigint / 10000 AS version"),
+            row => row.Long("version"),
+            cancellation
+        );
+        return await PostgresPrograms.Find(options.Database!, (int)versions[0]);
     }
 
     private async Task Hold(
@@ -210,13 +207,14 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
     )
     {
         var found = (await database.Read(new($"SELECT {JournalState.Columns}", []), JournalState.Of, cancellation))[0];
-        if (
-            found != manifest.Journal
-            || (
-                arrival.JournalKey is { } key
-                && !await JournalVerification.Run(options with { JournalKey = key, IsCopy = true }, say, cancellation)
-            )
-        )
+        var isIntact = found == manifest.Journal;
+        if (isIntact && arrival.JournalKey is { } key)
+        {
+            var copy = options with { JournalKey = key, IsCopy = true };
+            isIntact = await JournalVerification.Run(copy, say, cancellation);
+        }
+
+        if (!isIntact)
         {
             throw new StartRefusedException(
                 options.IsTrial

@@ -112,20 +112,17 @@ internal sealed partial class PostgresPrograms
         }
     }
 
-    private static IEnumerable<string> Folders() =>
+    private static IEnumerable<string> Folders()
+    {
+        const string debianFolder = "/usr/lib/postgresql";
+        var path = Environment.GetEnvironmentVariable("PATH") ?? "";
+        var versions = Directory.Exists(debianFolder) ? Directory.GetDirectories(debianFolder) : [];
+        return
         [
-            .. (Environment.GetEnvironmentVariable("PATH") ?? "").Split(
-                Path.PathSeparator,
-                StringSplitOptions.RemoveEmptyEntries
-            ),
-            .. Directory.Exists("/usr/lib/postgresql")
-                ? Directory
-                    .GetDirectories("/usr/lib/postgresql")
-                    .Order(StringComparer.Ordinal)
-                    .Reverse()
-                    .Select(it => Path.Combine(it, "bin"))
-                : [],
+            .. path.Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries),
+            .. versions.Order(StringComparer.Ordinal).Reverse().Select(it => Path.Combine(it, "bin")),
         ];
+    }
 
     /// <summary>
     /// The file with the authorities that the system trusts. The server's driver trusts them if no root certificate is named, and PostgreSQL's programs do not.

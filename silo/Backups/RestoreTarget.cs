@@ -20,34 +20,43 @@ internal sealed class RestoreTarget
     /// <exception cref="StartRefusedException">It contains other files or other secrets, or there is no journal key.</exception>
     public RestoreTarget(string folder, string backup, Secrets given, bool isKeyLost)
     {
-        (_folder, _backup, _given, _copied, _isKeyLost) = (
-            folder,
-            backup,
-            given,
-            new(backup, journalKey: null, keysSecret: null),
-            isKeyLost
-        );
-        var strange = Directory.Exists(folder)
-            ? Directory
-                .GetFileSystemEntries(folder)
-                .Select(Path.GetFileName)
-                .FirstOrDefault(it => !BackupFiles.MayBeThere(it!))
-            : null;
-        var sentence = this switch
+        _folder = folder;
+        _backup = backup;
+        _given = given;
+        _copied = new(backup, journalKey: null, keysSecret: null);
+        _isKeyLost = isKeyLost;
+        StartRefusedException.ThrowIf(FindObstacle());
+    }
+
+    private string? FindObstacle()
+    {
+        var entries = Directory.Exists(_folder) ? Directory.GetFileSystemEntries(_folder) : [];
+        if (entries.Select(Path.GetFileName).FirstOrDefault(it => !BackupFiles.MayBeThere(it!)) is { } unexpected)
         {
-            _ when strange is not null =>
-                $"The data folder '{folder}' contains '{strange}', and a restore overwrites nothing: choose an empty folder with --data.",
-            _ when Differ(given.JournalKey, _copied.JournalKey) =>
-                $"The journal.key in '{folder}' differs from the one in the backup: remove the wrong one.",
-            _ when Differ(given.KeysSecret, _copied.KeysSecret) =>
-                $"The keys.secret in '{folder}' differs from the one in the backup: remove the wrong one.",
-            _ when given.JournalKey is null && _copied.JournalKey is null && !isKeyLost =>
-                $"The backup does not contain the secrets: put journal.key and keys.secret into '{folder}', and restore again. If journal.key is lost, add --replace-journal-key.",
-            _ when IsNewer(There, InBackup) is null =>
-                $"The anchors.log in '{folder}' belongs to another event log, or to one that continued after another restore: choose another folder with --data, or remove that file.",
-            _ => null,
-        };
-        StartRefusedException.ThrowIf(sentence);
+            return $"The data folder '{_folder}' contains '{unexpected}', and a restore overwrites nothing: choose an empty folder with --data.";
+        }
+
+        if (Differ(_given.JournalKey, _copied.JournalKey))
+        {
+            return $"The journal.key in '{_folder}' differs from the one in the backup: remove the wrong one.";
+        }
+
+        if (Differ(_given.KeysSecret, _copied.KeysSecret))
+        {
+            return $"The keys.secret in '{_folder}' differs from the one in the backup: remove the wrong one.";
+        }
+
+        if (_given.JournalKey is null && _copied.JournalKey is null && !_isKeyLost)
+        {
+            return $"The backup does not contain the secrets: put journal.key and keys.secret into '{_folder}', and restore again. If journal.key is lost, add --replace-journal-key.";
+        }
+
+        if (IsNewer(There, InBackup) is null)
+        {
+            return $"The anchors.log in '{_folder}' belongs to another event log, or to one that continued after another restore: choose another folder with --data, or remove that file.";
+        }
+
+        return null;
     }
 
     /// <summary>The key to verify the event log with; null if it is lost.</summary>

@@ -16,6 +16,9 @@ internal sealed class Secrets(string folder, string? journalKey, string? keysSec
     private StartRefusedException Missing(string name, string variable) =>
         new($"{name} is missing: put it in '{Path.Combine(folder, name)}' or in {variable}.");
 
-    private string? In(string name) =>
-        Path.Combine(folder, name) is var file && File.Exists(file) ? File.ReadAllText(file).Trim() : null;
+    private string? In(string name)
+    {
+        var file = Path.Combine(folder, name);
+        return File.Exists(file) ? File.ReadAllText(file).Trim() : null;
+    }
 }

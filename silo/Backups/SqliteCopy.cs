@@ -132,18 +132,8 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
 
     private async Task Verify(string folder, string key, Action<string> say, CancellationToken cancellation)
     {
-        if (
-            !await JournalVerification.Run(
-                options with
-                {
-                    DataFolder = folder,
-                    JournalKey = key,
-                    IsCopy = true,
-                },
-                say,
-                cancellation
-            )
-        )
+        var copy = options with { DataFolder = folder, JournalKey = key, IsCopy = true };
+        if (!await JournalVerification.Run(copy, say, cancellation))
         {
             throw new StartRefusedException(
                 "The event log in the copy is not intact, so the copy was discarded.",

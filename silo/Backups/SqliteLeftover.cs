@@ -25,13 +25,17 @@ internal static class SqliteLeftover
     private static async Task<bool> HasEvents(StorageOptions options, CancellationToken cancellation)
     {
         await using SqliteDatabase database = new(options, NullLogger<SqliteDatabase>.Instance);
-        return (await Tables.Of(database, cancellation)).Contains("journal")
-            && (
-                await database.Read(
-                    new("SELECT position FROM journal LIMIT 1", []),
-                    row => row.Long("position"),
-                    cancellation
-                )
-            ).Length > 0;
+        var tables = await Tables.Of(database, cancellation);
+        if (!tables.Contains("journal"))
+        {
+            return false;
+        }
+
+        var positions = await database.Read(
+            new("SELECT position FROM journal LIMIT 1", []),
+            row => row.Long("position"),
+            cancellation
+        );
+        return positions.Length > 0;
     }
 }

@@ -120,13 +120,18 @@ internal sealed class TrialRestore(
         }
     }
 
-    private string Find(string folder) =>
-        File.Exists(Path.Combine(folder, Manifest.Name))
-            ? folder
-            : RegularBackups.NewestIn(folder, clock.GetUtcNow())
-                ?? throw new StartRefusedException(
-                    $"There is no backup in '{folder}': name a backup, or the folder of the nightly ones."
-                );
+    private string Find(string folder)
+    {
+        if (File.Exists(Path.Combine(folder, Manifest.Name)))
+        {
+            return folder;
+        }
+
+        return RegularBackups.NewestIn(folder, clock.GetUtcNow())
+            ?? throw new StartRefusedException(
+                $"There is no backup in '{folder}': name a backup, or the folder of the nightly ones."
+            );
+    }
 
     private string ConnectionTo(string? scratchDatabase)
     {

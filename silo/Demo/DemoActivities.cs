@@ -44,37 +44,33 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
 
     private static ActivityId IdOf(DemoFile.Activity activity) => new($"act-{Digest.Of(activity.Id, 20)}");
 
-    private async Task Propose(DemoFile demo, DemoFile.Activity it, CancellationToken cancellation)
+    private async Task Propose(DemoFile demo, DemoFile.Activity activity, CancellationToken cancellation)
     {
-        var organisers = OrganisersOf(demo, it);
-        var grain = grains.Activity(IdOf(it));
-        var format = it.PlannedFormat ?? it.Format;
-        var seats = new PoolPlan(it.Seats, []);
+        var organisers = OrganisersOf(demo, activity);
+        var grain = grains.Activity(IdOf(activity));
+        var format = activity.PlannedFormat ?? activity.Format;
+        var seats = new PoolPlan(activity.Seats, []);
         SeatPlan pools = new(
             format == ActivityFormat.Digital ? null : seats,
             format == ActivityFormat.Physical ? null : PoolPlan.Unlimited,
             null
         );
-        NewActivity activity = new(
+        NewActivity proposal = new(
             organisers[0],
-            ProfileOf(demo, it),
+            ProfileOf(demo, activity),
             format,
-            TimeOf(it),
+            TimeOf(activity),
             [],
-            [.. organisers[1..], .. DemoSteps.Ids(it.Invited)],
+            [.. organisers[1..], .. DemoSteps.Ids(activity.Invited)],
             pools,
             SeatRules.Usual
         );
-        DemoSteps.Check(await grain.Propose(DemoSteps.CommandFor("propose", it.Id), activity, cancellation));
-        Array.ForEach(
-            await Task.WhenAll(
-                organisers[1..]
-                    .Select(centre =>
-                        grain.Accept(DemoSteps.CommandFor("arrange", $"{it.Id}/{centre}"), centre, cancellation)
-                    )
-            ),
-            DemoSteps.Check
-        );
+        DemoSteps.Check(await grain.Propose(DemoSteps.CommandFor("propose", activity.Id), proposal, cancellation));
+        var acceptances = organisers[1..]
+            .Select(centre =>
+                grain.Accept(DemoSteps.CommandFor("arrange", $"{activity.Id}/{centre}"), centre, cancellation)
+            );
+        Array.ForEach(await Task.WhenAll(acceptances), DemoSteps.Check);
     }
 
     private async Task Confirm(DemoFile.Activity activity, CancellationToken cancellation)

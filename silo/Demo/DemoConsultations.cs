@@ -104,11 +104,14 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
     }
 
     /// <summary>The given deadline, or the last minute of a future working day.</summary>
-    private Moment DeadlineOf(DemoFile.Consultation hearing) =>
-        hearing.Deadline is { } deadline
-            ? new(deadline, null)
-            : new(
-                null,
-                DemoDates.WorkingDay(clock.GetUtcNow(), hearing.DaysLeft ?? 0).ToDateTime(new TimeOnly(23, 59))
-            );
+    private Moment DeadlineOf(DemoFile.Consultation consultation)
+    {
+        if (consultation.Deadline is { } deadline)
+        {
+            return new(deadline, null);
+        }
+
+        var day = DemoDates.WorkingDay(clock.GetUtcNow(), consultation.DaysLeft ?? 0);
+        return new(null, day.ToDateTime(new TimeOnly(23, 59)));
+    }
 }

@@ -89,11 +89,15 @@ internal sealed class MembershipByDatabaseClock(IMembershipTable table, IDatabas
     private async Task Compare(CancellationToken cancellation)
     {
         var before = clock.GetUtcNow();
-        var there = (
-            await database.Read(Statement.Of($"SELECT clock_timestamp() AS now"), row => row.Time("now"), cancellation)
-        )[0];
+        var rows = await database.Read(
+            Statement.Of($"SELECT clock_timestamp() AS now"),
+            row => row.Time("now"),
+            cancellation
+        );
+        var databaseTime = rows[0];
         var after = clock.GetUtcNow();
-        Interlocked.Exchange(ref _aheadTicks, (before + ((after - before) / 2) - there).Ticks);
+        var halfway = before + ((after - before) / 2);
+        Interlocked.Exchange(ref _aheadTicks, (halfway - databaseTime).Ticks);
     }
 
     private MembershipTableData Here(MembershipTableData data) =>

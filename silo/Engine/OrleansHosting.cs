@@ -84,9 +84,7 @@ internal static class OrleansHosting
         builder.UseOrleansClient(client =>
         {
             UseSystemClock(client.Services);
-            client.Services.Configure<ClusterOptions>(options =>
-                (options.ClusterId, options.ServiceId) = (Service, Service)
-            );
+            client.Services.Configure<ClusterOptions>(NameCluster);
             client.Services.AddSingleton<IGatewayListProvider>(services => new RespondingSilos(
                 new NamedSilos(silos, Dns.GetHostAddressesAsync),
                 services.GetRequiredKeyedService<TimeProvider>(TimeProviderNames.Messaging),
@@ -137,7 +135,7 @@ internal static class OrleansHosting
     /// </summary>
     private static void Join(ISiloBuilder silo, ClusterSettings cluster)
     {
-        silo.Configure<ClusterOptions>(options => (options.ClusterId, options.ServiceId) = (Service, Service));
+        silo.Configure<ClusterOptions>(NameCluster);
         silo.ConfigureEndpoints(cluster.Address, cluster.SiloPort, cluster.GatewayPort);
         silo.Configure<SiloMessagingOptions>(options => options.ClientDropTimeout = GatewayDropTimeout);
         silo.Configure<SiloConnectionOptions>(options => options.ConfigureGatewayInboundConnection(RespondToProbes));
@@ -170,6 +168,12 @@ internal static class OrleansHosting
                 (options, lifetime) =>
                     lifetime.ApplicationStopping.Register(() => options.MaxJoinAttemptTime = Farewell)
             );
+    }
+
+    private static void NameCluster(ClusterOptions options)
+    {
+        options.ClusterId = Service;
+        options.ServiceId = Service;
     }
 
     private static void RespondToProbes(IConnectionBuilder connections)

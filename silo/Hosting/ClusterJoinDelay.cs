@@ -70,13 +70,15 @@ internal sealed class ClusterJoinDelay(
 
     private async Task<ImmutableArray<(string Silo, DateTimeOffset Alive, DateTimeOffset Now)>> Others(
         CancellationToken cancellation
-    ) =>
-        await database.Read(
+    )
+    {
+        var address = settings.Cluster!.Address.ToString();
+        long port = settings.Cluster.SiloPort;
+        return await database.Read(
             Statement.Of(
                 $"""
                 SELECT address, port, generation, alive_time, clock_timestamp() AS now FROM membership
-                WHERE status = {Active} AND NOT (address = {settings.Cluster!.Address.ToString()} AND port = {(long)
-                    settings.Cluster.SiloPort})
+                WHERE status = {Active} AND NOT (address = {address} AND port = {port})
                 """
             ),
             row =>
@@ -87,4 +89,5 @@ internal sealed class ClusterJoinDelay(
                 ),
             cancellation
         );
+    }
 }

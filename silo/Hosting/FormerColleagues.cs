@@ -104,21 +104,23 @@ internal sealed partial class FormerColleagues(
     /// People who had a role, and now have none, no operator key and no registration with their account. People who never had a role are registered for a
     /// reason that only their organisation knows.
     /// </summary>
-    private async Task<ImmutableArray<PersonId>> Due(CancellationToken cancellation) =>
-        await database.Read(
+    private async Task<ImmutableArray<PersonId>> Due(CancellationToken cancellation)
+    {
+        var cutoff = clock.GetUtcNow() - kept;
+        return await database.Read(
             Statement.Of(
                 $"""
                 SELECT p.id AS id FROM person p WHERE p.name IS NOT NULL
                   AND NOT EXISTS (SELECT 1 FROM authority_row a WHERE a.person = p.id)
                   AND NOT EXISTS (SELECT 1 FROM registrant r WHERE r.person = p.id)
                   AND NOT EXISTS (SELECT 1 FROM key_row k WHERE k.person = p.id AND k.organisation IS NULL AND k.revoked IS NULL)
-                  AND (SELECT MAX(j.at) FROM journal j WHERE j.stream = 'person/p:' || p.id AND j.type = 'person.authority_revoked') < {clock.GetUtcNow()
-                    - kept}
+                  AND (SELECT MAX(j.at) FROM journal j WHERE j.stream = 'person/p:' || p.id AND j.type = 'person.authority_revoked') < {cutoff}
                 """
             ),
             row => new PersonId(row.Text("id")),
             cancellation
         );
+    }
 
     [LoggerMessage(LogLevel.Warning, "The names of former colleagues could not be erased; it is tried again tomorrow")]
     private partial void NotErased(Exception error);

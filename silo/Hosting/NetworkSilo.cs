@@ -75,21 +75,20 @@ public sealed record SiloSettings
     /// <exception cref="SiloRefusedException"><see cref="Database"/> is not a connection string.</exception>
     public string DatabaseName => DatabaseNames.Of(this);
 
-    internal OutboundOptions Fetching =>
-        new OutboundOptions
+    internal OutboundOptions Fetching
+    {
+        get
         {
-            AllowLoopback = SourcesAllowLoopback,
-            IsOffline = Offline,
-            CallsItself = CallsItself,
-            PublicAddress = PublicAddress,
-        }
-            is var options
-        && SourcesContact is { } contact
-            ? options with
+            OutboundOptions options = new()
             {
-                Contact = contact.AbsoluteUri,
-            }
-            : options;
+                AllowLoopback = SourcesAllowLoopback,
+                IsOffline = Offline,
+                CallsItself = CallsItself,
+                PublicAddress = PublicAddress,
+            };
+            return SourcesContact is { } contact ? options with { Contact = contact.AbsoluteUri } : options;
+        }
+    }
 
     internal StorageOptions Storage =>
         new()
@@ -262,10 +261,15 @@ public static class NetworkSilo
         SiloSettings settings,
         Action<string> say,
         Action<long, long> progress
-    ) =>
-        await JournalKeyReset.IsLost(settings.Storage)
-            ? await ReplaceJournalKey(settings, say, progress)
-            : await Verify(settings, say);
+    )
+    {
+        if (await JournalKeyReset.IsLost(settings.Storage))
+        {
+            return await ReplaceJournalKey(settings, say, progress);
+        }
+
+        return await Verify(settings, say);
+    }
 
     /// <summary>Imports posts, pages and pictures of a WordPress site.</summary>
     /// <exception cref="SiloRefusedException">The export cannot be read, or the owner is not a centre.</exception>

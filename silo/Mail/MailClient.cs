@@ -34,13 +34,15 @@ internal sealed class MailClient : SmtpClient
     /// <summary>Sends a message to its recipient.</summary>
     public Task SendToOne(MimeMessage message, CancellationToken cancellation)
     {
-        (HasRecipient, Timeout) = (false, commandTimeout);
+        HasRecipient = false;
+        Timeout = commandTimeout;
         return SendAsync(message, cancellation);
     }
 
     protected override void OnRecipientAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response)
     {
-        (HasRecipient, Timeout) = (true, messageTimeout);
+        HasRecipient = true;
+        Timeout = messageTimeout;
         base.OnRecipientAccepted(message, mailbox, response);
     }
 }

@@ -62,14 +62,13 @@ internal sealed class MailConnection(MailServer server) : IMailConnection
         _client = new(server);
         try
         {
-            var security =
-                server.Address.Scheme == "smtps" ? SecureSocketOptions.SslOnConnect
-                : server.IsHere ? SecureSocketOptions.StartTlsWhenAvailable
-                : SecureSocketOptions.StartTls;
-            var port =
-                server.Address.Port > 0 ? server.Address.Port
-                : server.Address.Scheme == "smtps" ? WithTls
-                : Submission;
+            var (security, defaultPort) = server.Address.Scheme switch
+            {
+                "smtps" => (SecureSocketOptions.SslOnConnect, WithTls),
+                _ when server.IsHere => (SecureSocketOptions.StartTlsWhenAvailable, Submission),
+                _ => (SecureSocketOptions.StartTls, Submission),
+            };
+            var port = server.Address.Port > 0 ? server.Address.Port : defaultPort;
             await _client.ConnectAsync(server.Address.Host, port, security, cancellation);
             if (server.User is [var name, var password])
             {

@@ -57,11 +57,17 @@ internal sealed record MailServer(Uri Address, MailboxAddress From, Uri Public) 
         var sender = query.StartsWith("from=", StringComparison.Ordinal)
             ? Uri.UnescapeDataString(query["from=".Length..])
             : Uri.UnescapeDataString(address.UserInfo.Split(':')[0]);
-        return !MailboxAddress.TryParse(sender, out var from)
-                ? throw new SiloRefusedException($"{form}; the sender is missing or invalid.")
-            : publicAddress is null
-                ? throw new SiloRefusedException("--smtp needs --public-address, for the links in e-mails.")
-            : new MailServer(address, from, publicAddress);
+        if (!MailboxAddress.TryParse(sender, out var from))
+        {
+            throw new SiloRefusedException($"{form}; the sender is missing or invalid.");
+        }
+
+        if (publicAddress is null)
+        {
+            throw new SiloRefusedException("--smtp needs --public-address, for the links in e-mails.");
+        }
+
+        return new MailServer(address, from, publicAddress);
     }
 
     public IMailConnection Connect() => new MailConnection(this);

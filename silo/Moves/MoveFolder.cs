@@ -20,14 +20,15 @@ internal sealed class MoveFolder
     /// <exception cref="StartRefusedException">It contains other files.</exception>
     public MoveFolder(string from, string to)
     {
-        (_from, _to) = (from, to);
+        _from = from;
+        _to = to;
         if (
             Directory.Exists(to)
-            && Directory.GetFileSystemEntries(to).FirstOrDefault(it => !IsOurs(Path.GetFileName(it))) is { } strange
+            && Directory.GetFileSystemEntries(to).FirstOrDefault(it => !IsOurs(Path.GetFileName(it))) is { } unexpected
         )
         {
             throw new StartRefusedException(
-                $"The data folder '{to}' contains '{Path.GetFileName(strange)}', and a migration overwrites nothing: choose an empty folder with --data."
+                $"The data folder '{to}' contains '{Path.GetFileName(unexpected)}', and a migration overwrites nothing: choose an empty folder with --data."
             );
         }
     }

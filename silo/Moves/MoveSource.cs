@@ -29,16 +29,21 @@ internal static class MoveSource
     public static Task MarkWhole(IDatabase source) => source.Run($"UPDATE {StartObstacle.Moved} SET whole = 1");
 
     /// <summary>The name of the migration, and whether every row was copied; null if none was begun.</summary>
-    public static async Task<(string Name, bool IsWhole)?> Known(IDatabase source, CancellationToken cancellation) =>
-        (await Tables.Of(source, cancellation)).Contains(StartObstacle.Moved)
-            ? (
-                await source.Read(
-                    new($"SELECT name, whole FROM {StartObstacle.Moved}", []),
-                    row => (row.Text("name"), row.Bool("whole")),
-                    cancellation
-                )
-            )[0]
-            : null;
+    public static async Task<(string Name, bool IsWhole)?> Known(IDatabase source, CancellationToken cancellation)
+    {
+        var tables = await Tables.Of(source, cancellation);
+        if (!tables.Contains(StartObstacle.Moved))
+        {
+            return null;
+        }
+
+        var rows = await source.Read(
+            new($"SELECT name, whole FROM {StartObstacle.Moved}", []),
+            row => (row.Text("name"), row.Bool("whole")),
+            cancellation
+        );
+        return rows[0];
+    }
 
     /// <summary>Makes the source usable again. After a complete migration it begins a new epoch, because the target may have continued.</summary>
     /// <returns>True if the migration was complete.</returns>

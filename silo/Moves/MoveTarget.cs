@@ -73,14 +73,15 @@ internal sealed class MoveTarget(IDatabase database)
         });
 
     /// <summary>The table that is being copied, its last copied key, and the number of copied rows.</summary>
-    public async Task<(string? Table, string? Key, long Done)> Place(CancellationToken cancellation) =>
-        (
-            await database.Read(
-                new($"SELECT at, key, done FROM {Table}", []),
-                row => (row.TextOrNull("at"), row.TextOrNull("key"), row.Long("done")),
-                cancellation
-            )
-        )[0];
+    public async Task<(string? Table, string? Key, long Done)> Place(CancellationToken cancellation)
+    {
+        var rows = await database.Read(
+            new($"SELECT at, key, done FROM {Table}", []),
+            row => (row.TextOrNull("at"), row.TextOrNull("key"), row.Long("done")),
+            cancellation
+        );
+        return rows[0];
+    }
 
     /// <summary>Begins a table, and deletes rows that schema migrations may have inserted.</summary>
     public Task Enter(MovedTable table, long done) =>

@@ -46,14 +46,15 @@ internal sealed record MovedTable(string Name, ImmutableArray<MovedColumn> Colum
     public ImmutableArray<object?> KeyOf(MovedRow row) =>
         [.. Key.Select(name => row.Values[Columns.Index().Single(it => it.Item.Name == name).Index])];
 
-    public async Task<long> Count(IDatabase database, CancellationToken cancellation) =>
-        (
-            await database.Read(
-                new($"SELECT count(*) AS number FROM {Name}", []),
-                row => row.Long("number"),
-                cancellation
-            )
-        )[0];
+    public async Task<long> Count(IDatabase database, CancellationToken cancellation)
+    {
+        var counts = await database.Read(
+            new($"SELECT count(*) AS number FROM {Name}", []),
+            row => row.Long("number"),
+            cancellation
+        );
+        return counts[0];
+    }
 
     private static string Places(int count) => string.Join(", ", Enumerable.Range(0, count).Select(it => $"@p{it}"));
 }

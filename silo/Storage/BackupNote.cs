@@ -42,15 +42,13 @@ internal sealed class BackupNote(string name)
         });
 
     /// <summary>The time; null if it was never done.</summary>
-    public async Task<DateTimeOffset?> Read(IDatabase database, CancellationToken cancellation) =>
-        (
-            await database.Read(
-                Statement.Of($"SELECT value FROM installation WHERE name = {name}"),
-                row => row.Text("value"),
-                cancellation
-            )
-        )
-            is [var value]
-            ? DateTimeOffset.Parse(value, CultureInfo.InvariantCulture)
-            : null;
+    public async Task<DateTimeOffset?> Read(IDatabase database, CancellationToken cancellation)
+    {
+        var values = await database.Read(
+            Statement.Of($"SELECT value FROM installation WHERE name = {name}"),
+            row => row.Text("value"),
+            cancellation
+        );
+        return values is [var value] ? DateTimeOffset.Parse(value, CultureInfo.InvariantCulture) : null;
+    }
 }

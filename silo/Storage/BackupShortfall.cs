@@ -36,13 +36,12 @@ internal static class BackupShortfall
     private static Task<bool> Set(IDatabase database, string[] names, long bytes) =>
         database.Write(async session =>
         {
+            var value = bytes.ToString(CultureInfo.InvariantCulture);
             foreach (var name in names)
             {
                 await session.Execute(
                     $"""
-                    INSERT INTO installation (name, value) VALUES ({name}, {bytes.ToString(
-                        CultureInfo.InvariantCulture
-                    )})
+                    INSERT INTO installation (name, value) VALUES ({name}, {value})
                     ON CONFLICT (name) DO UPDATE SET value = excluded.value
                     """
                 );

@@ -21,20 +21,20 @@ internal sealed class DatabaseProbe(IDatabase database, MaintenanceMetrics upkee
                 $"SELECT split_part(current_setting('server_version'), ' ', 1) AS version, pg_database_size(current_database()) AS bytes"
             );
 
-    public static async Task<OutboxBacklog> Outbox(IDatabase database, CancellationToken cancellation) =>
-        (
-            await database.Read(
-                Statement.Of($"SELECT count(*) AS number, min(at) AS oldest FROM untold"),
-                row => new OutboxBacklog(row.Long("number"), row.TimeOrNull("oldest")),
-                cancellation
-            )
-        )[0];
+    public static async Task<OutboxBacklog> Outbox(IDatabase database, CancellationToken cancellation)
+    {
+        var rows = await database.Read(
+            Statement.Of($"SELECT count(*) AS number, min(at) AS oldest FROM untold"),
+            row => new OutboxBacklog(row.Long("number"), row.TimeOrNull("oldest")),
+            cancellation
+        );
+        return rows[0];
+    }
 
     public async Task<DatabaseFacts> Read(CancellationToken cancellation)
     {
-        var (version, bytes) = (
-            await database.Read(VersionAndSize, row => (row.Text("version"), row.Long("bytes")), cancellation)
-        )[0];
+        var rows = await database.Read(VersionAndSize, row => (row.Text("version"), row.Long("bytes")), cancellation);
+        var (version, bytes) = rows[0];
 
         // The second query is timed, because the first may have had to open a connection.
         var began = clock.GetTimestamp();

@@ -187,52 +187,55 @@ internal sealed partial class ErasedTables(
     }
 
     /// <summary>A rewrite that is under way must not count: it may have begun beside an older transaction.</summary>
-    private async Task<bool> IsBeingRewritten(CancellationToken cancellation) =>
-        !(
-            await database.Read(
-                new Statement(
-                    """
-                    SELECT 1 AS one FROM pg_locks l JOIN pg_database d ON d.oid = l.database
-                    WHERE d.datname = current_database() AND l.mode = 'AccessExclusiveLock'
-                      AND l.relation IN (SELECT name::regclass FROM unnest(@p0) AS name)
-                    """,
-                    [All.ToArray()]
-                ),
-                row => row.Long("one"),
-                cancellation
-            )
-        ).IsEmpty;
+    private async Task<bool> IsBeingRewritten(CancellationToken cancellation)
+    {
+        var locks = await database.Read(
+            new Statement(
+                """
+                SELECT 1 AS one FROM pg_locks l JOIN pg_database d ON d.oid = l.database
+                WHERE d.datname = current_database() AND l.mode = 'AccessExclusiveLock'
+                  AND l.relation IN (SELECT name::regclass FROM unnest(@p0) AS name)
+                """,
+                [All.ToArray()]
+            ),
+            row => row.Long("one"),
+            cancellation
+        );
+        return !locks.IsEmpty;
+    }
 
-    private async Task<Horizon> CurrentHorizon(CancellationToken cancellation) =>
-        (
-            await database.Read(
-                Statement.Of(
-                    $"SELECT pg_snapshot_xmax(pg_current_snapshot())::text AS id, coalesce(max(number), 0) AS number FROM erasure"
-                ),
-                row => new Horizon(row.Text("id"), row.Long("number")),
-                cancellation
-            )
-        )[0];
+    private async Task<Horizon> CurrentHorizon(CancellationToken cancellation)
+    {
+        var rows = await database.Read(
+            Statement.Of(
+                $"SELECT pg_snapshot_xmax(pg_current_snapshot())::text AS id, coalesce(max(number), 0) AS number FROM erasure"
+            ),
+            row => new Horizon(row.Text("id"), row.Long("number")),
+            cancellation
+        );
+        return rows[0];
+    }
 
     /// <summary>
     /// True while a transaction or a standby may still need erased rows: PostgreSQL would copy them to the new files. It compares transaction ids, because an
     /// ordinary role does not see when those of other roles began.
     /// </summary>
-    private async Task<bool> HasOlderTransaction(string than, CancellationToken cancellation) =>
-        !(
-            await database.Read(
-                Statement.Of(
-                    $"""
-                    SELECT 1 AS one FROM (
-                      SELECT backend_xmin AS oldest FROM pg_stat_activity WHERE datname = current_database() OR datname IS NULL
-                      UNION ALL SELECT xmin FROM pg_replication_slots) AS readers
-                    WHERE oldest IS NOT NULL AND age(oldest) > age({than}::xid8::xid) LIMIT 1
-                    """
-                ),
-                row => row.Long("one"),
-                cancellation
-            )
-        ).IsEmpty;
+    private async Task<bool> HasOlderTransaction(string than, CancellationToken cancellation)
+    {
+        var readers = await database.Read(
+            Statement.Of(
+                $"""
+                SELECT 1 AS one FROM (
+                  SELECT backend_xmin AS oldest FROM pg_stat_activity WHERE datname = current_database() OR datname IS NULL
+                  UNION ALL SELECT xmin FROM pg_replication_slots) AS readers
+                WHERE oldest IS NOT NULL AND age(oldest) > age({than}::xid8::xid) LIMIT 1
+                """
+            ),
+            row => row.Long("one"),
+            cancellation
+        );
+        return !readers.IsEmpty;
+    }
 
     private async Task<RewriteResult> Rewrite(PostgresPool pool, string table, CancellationToken cancellation)
     {

@@ -20,7 +20,7 @@ internal sealed partial class ErasureLog(
 ) : BackgroundService
 {
     private const int Page = 1000;
-    private static readonly TimeSpan look = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan pollInterval = TimeSpan.FromMinutes(1);
     private readonly Channel<bool> due = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
     );
@@ -93,7 +93,12 @@ internal sealed partial class ErasureLog(
 
     private async Task Signal(CancellationToken cancellation)
     {
-        await using var timer = clock.CreateTimer(_ => due.Writer.TryWrite(true), null, look, Timeout.InfiniteTimeSpan);
+        await using var timer = clock.CreateTimer(
+            _ => due.Writer.TryWrite(true),
+            null,
+            pollInterval,
+            Timeout.InfiniteTimeSpan
+        );
         await due.Reader.ReadAsync(cancellation);
     }
 

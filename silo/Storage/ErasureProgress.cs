@@ -57,27 +57,28 @@ internal static class ErasureProgress
         database.Read(new($"{Current} ORDER BY t.name", [tables]), TableFile.Of, cancellation);
 
     /// <summary>It goes by the database's clock, as the numbers do.</summary>
-    public static async Task<ErasureBacklog> Backlog(IDatabase database, CancellationToken cancellation) =>
-        (
-            await database.Read(
-                new Statement(
-                    $"""
-                    SELECT count(*) AS waiting, now() AS now,
-                      to_timestamp(min(number) FILTER (WHERE number >= @p1) / 1000000) AS oldest
-                    FROM erasure WHERE number > greatest(
-                      (SELECT min(removed) FROM ({Current}) AS files),
-                      (SELECT value::bigint FROM installation WHERE name = @p2))
-                    """,
-                    [tables, FirstTimedNumber, EarlierRow]
-                ),
-                row => new ErasureBacklog(
-                    row.Long("waiting"),
-                    row.TimeOrNull("oldest"),
-                    row.Time("now") - row.TimeOrNull("oldest") > overdueAfter
-                ),
-                cancellation
-            )
-        )[0];
+    public static async Task<ErasureBacklog> Backlog(IDatabase database, CancellationToken cancellation)
+    {
+        var rows = await database.Read(
+            new Statement(
+                $"""
+                SELECT count(*) AS waiting, now() AS now,
+                  to_timestamp(min(number) FILTER (WHERE number >= @p1) / 1000000) AS oldest
+                FROM erasure WHERE number > greatest(
+                  (SELECT min(removed) FROM ({Current}) AS files),
+                  (SELECT value::bigint FROM installation WHERE name = @p2))
+                """,
+                [tables, FirstTimedNumber, EarlierRow]
+            ),
+            row => new ErasureBacklog(
+                row.Long("waiting"),
+                row.TimeOrNull("oldest"),
+                row.Time("now") - row.TimeOrNull("oldest") > overdueAfter
+            ),
+            cancellation
+        );
+        return rows[0];
+    }
 }
 
 /// <summary>A table of PostgreSQL, and the number of its file.</summary>

@@ -75,9 +75,8 @@ internal sealed class EventStore(
 
     public async Task<RecordedCommand?> FindCommand(string id, CancellationToken cancellation)
     {
-        var found = (
-            await database.Read(JournalSql.FindCommand(id), JournalSql.ToCommand, cancellation)
-        ).FirstOrDefault();
+        var commands = await database.Read(JournalSql.FindCommand(id), JournalSql.ToCommand, cancellation);
+        var found = commands.FirstOrDefault();
         if (found is not null)
         {
             await Confirm(cancellation);

@@ -20,7 +20,8 @@ internal sealed class MaintenanceMetrics : IDisposable
 
     public MaintenanceMetrics(StorageOptions options, TimeProvider clock)
     {
-        (_folder, _clock) = (options.DataFolder, clock);
+        _folder = options.DataFolder;
+        _clock = clock;
         _meter.CreateObservableGauge<long>(
             "network.disk.free",
             () => Bytes(it => it.Free),

@@ -36,12 +36,13 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
     )
     {
         var low = range.From is { } from ? SearchDocument.Lowest(from) : long.MinValue;
-        var below = Math.Min(
-            range.Below,
-            range.To is { } to ? SearchDocument.Lowest(to)
-                : range.From is null ? long.MaxValue
-                : SearchDocument.Lowest(DateTimeOffset.MaxValue)
-        );
+        var end = range switch
+        {
+            { To: { } to } => SearchDocument.Lowest(to),
+            { From: null } => long.MaxValue,
+            _ => SearchDocument.Lowest(DateTimeOffset.MaxValue),
+        };
+        var below = Math.Min(range.Below, end);
         if (!_isSqlite && HasPhrase(match))
         {
             return await FindPhrases(match, low, below, limit, view, cancellation);
@@ -103,9 +104,16 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
     )
     {
         var found = ImmutableArray.CreateBuilder<T>();
-        for (var most = (long)Math.Max(FirstCandidates, limit); ; most *= 10)
+        for (var maxCandidates = (long)Math.Max(FirstCandidates, limit); ; maxCandidates *= 10)
         {
-            List<object?> values = [Postgres(Candidates(match)), low, below, most, (long)(limit - found.Count)];
+            List<object?> values =
+            [
+                Postgres(Candidates(match)),
+                low,
+                below,
+                maxCandidates,
+                (long)(limit - found.Count),
+            ];
             var fits = Fits(match, values);
             var rows = await database.Read(
                 new(
@@ -126,7 +134,7 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
                 cancellation
             );
             found.AddRange(rows.Select(it => it.Found).OfType<Box<T>>().Select(it => it.Value));
-            if (found.Count == limit || rows[0].Candidates < most)
+            if (found.Count == limit || rows[0].Candidates < maxCandidates)
             {
                 return found.ToImmutable();
             }
@@ -171,7 +179,7 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
             return string.Create(CultureInfo.InvariantCulture, $"@p{values.Count - 1}");
         }
 
-        string HasWords(Clause it) => $"d.vector @@ CAST({Value(Postgres(it))} AS tsquery)";
+        string HasWords(Clause words) => $"d.vector @@ CAST({Value(Postgres(words))} AS tsquery)";
 
         return clause switch
         {

@@ -82,9 +82,9 @@ internal sealed class SearchTermsRebuild(IDatabase database)
             await session.Execute([
                 .. texts
                     .Select(it => (it.Hash, it.Stream, Text: Analyse(it.Title, it.Body)))
-                    .Select(it =>
+                    .Select(row =>
                         Statement.Of(
-                            $"UPDATE content SET terms = {it.Text.Terms}, summary = {it.Text.Summary} WHERE hash = {it.Hash} AND stream = {it.Stream}"
+                            $"UPDATE content SET terms = {row.Text.Terms}, summary = {row.Text.Summary} WHERE hash = {row.Hash} AND stream = {row.Stream}"
                         )
                     ),
             ]);

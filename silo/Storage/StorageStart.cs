@@ -57,7 +57,7 @@ internal sealed class StorageStart(
         {
             List<Script> applied = [];
             await Open(applied.Add, progress, cancellation);
-            await restore.Look(cancellation);
+            await restore.CheckBeforePreparation(cancellation);
             await terms.RunIfDue(cancellation, progress);
             var rebuilt = await rebuild.RunIfDue(cancellation, progress) > 0;
             await news.Deliver(cancellation);

@@ -26,7 +26,9 @@ internal sealed class UndeliveredFeedNews(CommitQueue queue, IReadModel readMode
     /// <returns>The number of delivered messages.</returns>
     public async Task<int> Deliver(CancellationToken cancellation)
     {
-        for (var (delivered, attempts) = (0, 0); ; )
+        var delivered = 0;
+        var attempts = 0;
+        while (true)
         {
             var next = await readModel.Query(
                 $"SELECT stream, version, message FROM untold WHERE stream LIKE 'update/%' ORDER BY stream, version LIMIT 1",
@@ -39,11 +41,11 @@ internal sealed class UndeliveredFeedNews(CommitQueue queue, IReadModel readMode
             }
 
             var (stream, version, message) = next[0];
-            if (
-                await Take(stream, version, JournalJson.Read<TellFeeds>(message), cancellation) is AppendResult.Appended
-            )
+            var result = await Take(stream, version, JournalJson.Read<TellFeeds>(message), cancellation);
+            if (result is AppendResult.Appended)
             {
-                (delivered, attempts) = (delivered + 1, 0);
+                delivered++;
+                attempts = 0;
             }
             else if (++attempts == Attempts)
             {
@@ -72,13 +74,15 @@ internal sealed class UndeliveredFeedNews(CommitQueue queue, IReadModel readMode
             }
         }
 
-        Statement told = Statement.Of($"DELETE FROM untold WHERE stream = {stream} AND version = {version}");
+        Statement removeFromOutbox = Statement.Of(
+            $"DELETE FROM untold WHERE stream = {stream} AND version = {version}"
+        );
         AppendRequest request = new(
             Stream: stream,
             Expected: AppendRequest.AnyVersion,
             Events: [],
             Texts: [],
-            Personal: [told],
+            Personal: [removeFromOutbox],
             Message: null,
             Command: null,
             By: Caller.System,

@@ -25,9 +25,9 @@ internal sealed class ExceptionMessageFilter : BaseProcessor<Activity>
             data.SetStatus(data.Status);
         }
 
-        foreach (var it in data.EnumerateEvents())
+        foreach (var spanEvent in data.EnumerateEvents())
         {
-            if (it.Name == Exceptions)
+            if (spanEvent.Name == Exceptions)
             {
                 Empty(data);
                 return;

@@ -18,11 +18,11 @@ internal sealed class LastExport(IServiceProvider services) : IHostedLifecycleSe
         var traces = services.GetRequiredService<TracerProvider>();
         var metrics = services.GetRequiredService<MeterProvider>();
         var logs = services.GetRequiredService<LoggerProvider>();
-        var patience = (int)NetworkTelemetry.Timeout.TotalMilliseconds;
+        var timeout = (int)NetworkTelemetry.Timeout.TotalMilliseconds;
         return Task.WhenAll(
-            Task.Run(() => traces.Shutdown(patience), CancellationToken.None),
-            Task.Run(() => metrics.Shutdown(patience), CancellationToken.None),
-            Task.Run(() => logs.Shutdown(patience), CancellationToken.None)
+            Task.Run(() => traces.Shutdown(timeout), CancellationToken.None),
+            Task.Run(() => metrics.Shutdown(timeout), CancellationToken.None),
+            Task.Run(() => logs.Shutdown(timeout), CancellationToken.None)
         );
     }
 

@@ -102,7 +102,8 @@ internal sealed partial class ExportCharacters : TextReader
 
             public override bool Fallback(byte[] bytesUnknown, int index)
             {
-                (_text, _place) = (string.Concat(bytesUnknown.Select(it => ControlCharacters.OfWindows(it))), 0);
+                _text = string.Concat(bytesUnknown.Select(it => ControlCharacters.OfWindows(it)));
+                _place = 0;
                 return true;
             }
 
@@ -115,7 +116,11 @@ internal sealed partial class ExportCharacters : TextReader
                 return isPossible;
             }
 
-            public override void Reset() => (_text, _place) = ("", 0);
+            public override void Reset()
+            {
+                _text = "";
+                _place = 0;
+            }
         }
     }
 }

@@ -30,10 +30,12 @@ internal sealed class ImportedPages(
     {
         if (text.Clean.WithDescriptions(text.Title) is not { Length: > 0 } body)
         {
-            var instead =
-                site.Owner is not { } centre ? "/nyheter"
-                : text.Text.Missing.IsEmpty ? $"/nyheter?senter={centre}"
-                : $"/sentre/{centre}";
+            var instead = site.Owner switch
+            {
+                null => "/nyheter",
+                { } centre when text.Text.Missing.IsEmpty => $"/nyheter?senter={centre}",
+                { } centre => $"/sentre/{centre}",
+            };
             left.Add(text, $"it has no text of its own; its URL leads to {instead}");
             return instead;
         }

@@ -88,12 +88,21 @@ internal sealed record ImportedSite(WordPressExport Export, OrganisationId? Owne
         category.Slug is "uncategorized" or "ukategorisert" or "uten-kategori" or "ukategoriserte";
 
     /// <summary>The title, or the first sentence of a text without one, or the name of a file.</summary>
-    public static string TitleOf(WordPressItem item, string text) =>
-        Plain(item.Title) is { Length: > 0 } title ? WrittenText.Title(title)
-        : item.Upload is { } upload
-            ? Path.GetFileNameWithoutExtension(Uri.UnescapeDataString(new Uri(upload.Address).AbsolutePath))
-        : Titles.Of(null, text, isMade: false)
+    public static string TitleOf(WordPressItem item, string text)
+    {
+        if (Plain(item.Title) is { Length: > 0 } title)
+        {
+            return WrittenText.Title(title);
+        }
+
+        if (item.Upload is { } upload)
+        {
+            return Path.GetFileNameWithoutExtension(Uri.UnescapeDataString(new Uri(upload.Address).AbsolutePath));
+        }
+
+        return Titles.Of(null, text, isMade: false)
             ?? string.Create(CultureInfo.InvariantCulture, $"Uten tittel ({item.Id})");
+    }
 
     /// <summary>The language of an item. Plugins for several languages store it as a term.</summary>
     public string LanguageOf(WordPressItem item, string text) =>

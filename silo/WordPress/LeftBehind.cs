@@ -26,29 +26,32 @@ internal sealed class LeftBehind
 
     /// <summary>One line for each thing: first what is public here and not there, then posts, pages, and the rest.</summary>
     /// <param name="uploads">The files, of which some were imported in the end.</param>
-    public ImmutableArray<string> Lines(Uploads uploads) =>
+    public ImmutableArray<string> Lines(Uploads uploads)
+    {
+        var uploadLines =
+            from file in _uploads.Values
+            let isPicture = Uploads.IsPicture(file.Upload)
+            where uploads.TargetOf(file.Upload) is null || (isPicture && !file.Users.IsEmpty)
+            let users = file.Users.IsEmpty ? "no imported text uses it" : $"used by {string.Join(", ", file.Users)}"
+            let why = file.Why ?? Reason(file.Upload, uploads.HasFiles, !file.Users.IsEmpty)
+            let caption = ImportedSite.Plain(file.Upload.Excerpt) is { Length: > 0 } text
+                ? $"; its caption: {text}"
+                : ""
+            select Line(
+                isPicture ? "picture" : "file",
+                file.Upload.Id,
+                $"{file.Upload.Upload!.Address}: {(why is null ? "" : $"{why}; ")}{users}{caption}"
+            );
+        return
         [
-            .. _all.Concat(
-                    from it in _uploads.Values
-                    let isPicture = Uploads.IsPicture(it.Upload)
-                    where uploads.TargetOf(it.Upload) is null || (isPicture && !it.Users.IsEmpty)
-                    let users = it.Users.IsEmpty ? "no imported text uses it" : $"used by {string.Join(", ", it.Users)}"
-                    let why = it.Why ?? Reason(it.Upload, uploads.HasFiles, !it.Users.IsEmpty)
-                    let caption = ImportedSite.Plain(it.Upload.Excerpt) is { Length: > 0 } text
-                        ? $"; its caption: {text}"
-                        : ""
-                    select Line(
-                        isPicture ? "picture" : "file",
-                        it.Upload.Id,
-                        $"{it.Upload.Upload!.Address}: {(why is null ? "" : $"{why}; ")}{users}{caption}"
-                    )
-                )
+            .. _all.Concat(uploadLines)
                 .OrderBy(it => it.Place)
                 .ThenBy(it => it.Type, StringComparer.Ordinal)
                 .ThenBy(it => it.Id)
                 .ThenBy(it => it.Line, StringComparer.Ordinal)
                 .Select(it => it.Line),
         ];
+    }
 
     public static bool IsSetting(WordPressItem item) => settings.Contains(item.Type);
 
@@ -140,22 +143,36 @@ internal sealed class LeftBehind
         _uploads.AddOrUpdate(
             upload.Upload!.Address,
             _ => (upload, why, user is null ? [] : [Name(user, title)]),
-            (_, it) =>
-                it with
+            (_, known) =>
+                known with
                 {
-                    Why = it.Why ?? why,
-                    Users = user is null ? it.Users : it.Users.Add(Name(user, title)),
+                    Why = known.Why ?? why,
+                    Users = user is null ? known.Users : known.Users.Add(Name(user, title)),
                 }
         );
 
-    private static string? Reason(WordPressItem upload, bool hasFiles, bool isUsed) =>
-        !Uploads.IsPicture(upload) && !WordPressDocuments.IsDocument(upload) ? "files of this type are not taken"
-        : !hasFiles ? "there is no uploads folder; import again with --import-uploads"
-        : Uploads.IsPicture(upload)
-            ? isUsed ? "pages have no pictures here"
-                : null
-        : isUsed ? "pages have no files; name the centre of the site with --import-owner"
-        : null;
+    private static string? Reason(WordPressItem upload, bool hasFiles, bool isUsed)
+    {
+        var isPicture = Uploads.IsPicture(upload);
+        if (!isPicture && !WordPressDocuments.IsDocument(upload))
+        {
+            return "files of this type are not taken";
+        }
+
+        if (!hasFiles)
+        {
+            return "there is no uploads folder; import again with --import-uploads";
+        }
+
+        if (!isUsed)
+        {
+            return null;
+        }
+
+        return isPicture
+            ? "pages have no pictures here"
+            : "pages have no files; name the centre of the site with --import-owner";
+    }
 
     private static string Name(WordPressItem item, string title) => Name(item.Type, item.Id, title);
 

@@ -85,7 +85,8 @@ internal static class ListAddresses
             export.Categories.FirstOrDefault(it => it.Slug == slug).Parent is { Length: > 0 } parent && seen.Add(parent)
         )
         {
-            (slug, path) = (parent, $"{parent}/{path}");
+            slug = parent;
+            path = $"{parent}/{path}";
             yield return path;
         }
     }

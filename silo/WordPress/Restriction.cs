@@ -38,14 +38,10 @@ internal static partial class Restriction
     /// <param name="text">The stored text, with its reusable blocks.</param>
     public static string? In(string text)
     {
-        if (
-            Block()
-                .Matches(text)
-                .FirstOrDefault(it =>
-                    Guard().IsMatch(it.Groups["name"].Value) || Key().Matches(it.Value).Any(IsGuard)
-                ) is
-            { } block
-        )
+        var block = Block()
+            .Matches(text)
+            .FirstOrDefault(it => Guard().IsMatch(it.Groups["name"].Value) || Key().Matches(it.Value).Any(IsGuard));
+        if (block is not null)
         {
             var key = Key().Matches(block.Value).FirstOrDefault(IsGuard)?.Groups[1].Value;
             return $"not everybody may have seen its block {block.Groups["name"].Value}{(key is null ? "" : $" ({key})")}";
@@ -59,7 +55,11 @@ internal static partial class Restriction
         var name = Shortcode()
             .Matches(text)
             .Select(it => it.Groups["name"].Value)
-            .FirstOrDefault(it => ended.Contains(it) ? Guard().IsMatch(it) || !IsLook(it) : FromHere().IsMatch(it));
+            .FirstOrDefault(shortcode =>
+                ended.Contains(shortcode)
+                    ? Guard().IsMatch(shortcode) || !IsFormatting(shortcode)
+                    : FromHere().IsMatch(shortcode)
+            );
         name ??= Disabled().Match(text) is { Success: true } disabled ? disabled.Groups["name"].Value : null;
         return name is null ? null : $"not everybody may have seen what is in [{name}]";
 
@@ -68,27 +68,28 @@ internal static partial class Restriction
 
     /// <summary>The name of a field with which a plugin restricts a text, a file or a category; null if none does.</summary>
     public static string? Field(IEnumerable<(string Key, string Value)> fields) =>
-        fields
-            .Where(it =>
-                it.Key == "_elementor_data" ? Condition().IsMatch(it.Value)
-                : it.Key == "_wp_page_template" ? Guard().IsMatch(it.Value)
-                : MemberField().IsMatch(it.Key)
-                    && (it.Key.StartsWith("arm_", StringComparison.Ordinal) || !ForAll().IsMatch(it.Value))
-            )
-            .Select(it => it.Key)
-            .FirstOrDefault();
+        fields.Where(it => IsRestricting(it.Key, it.Value)).Select(it => it.Key).FirstOrDefault();
 
     /// <summary>The plugin that kept elsewhere who may read the texts of a site; null if there is no sign of one.</summary>
     public static string? PluginOf(IEnumerable<WordPressItem> site) =>
         (
             from item in site
             where item.Status == "publish"
-            from it in plugins
-            where item.Type == it.Sign || item.Content.Contains(it.Sign, StringComparison.OrdinalIgnoreCase)
-            select it.Plugin
+            from known in plugins
+            where item.Type == known.Sign || item.Content.Contains(known.Sign, StringComparison.OrdinalIgnoreCase)
+            select known.Plugin
         ).FirstOrDefault();
 
-    private static bool IsLook(string name) =>
+    private static bool IsRestricting(string key, string value) =>
+        key switch
+        {
+            "_elementor_data" => Condition().IsMatch(value),
+            "_wp_page_template" => Guard().IsMatch(value),
+            _ when !MemberField().IsMatch(key) => false,
+            _ => key.StartsWith("arm_", StringComparison.Ordinal) || !ForAll().IsMatch(value),
+        };
+
+    private static bool IsFormatting(string name) =>
         Builder().IsMatch(name) || Separator().Split(name).All(it => it.Length == 0 || looks.Contains(it));
 
     [GeneratedRegex(@"<!--\s*wp:(?<name>[a-z0-9/_-]+).*?-->", RegexOptions.IgnoreCase | RegexOptions.Singleline)]

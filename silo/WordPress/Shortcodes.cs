@@ -130,12 +130,17 @@ internal sealed partial class Shortcodes
             return isLayout ? $"\n\n<img src=\"{address}\" alt=\"{First(["alt"])}\">\n\n" : Lost(name);
         }
 
-        return name is "caption" or "wp_caption" ? First(["caption"]) ?? ""
-            : isLayout
-                ? First(titles) is { } title ? $"\n\n<h3>{title}</h3>\n\n"
-                    : ""
-            : name is "embed" || namesUploads ? "\n\n"
-            : Lost(name);
+        if (name is "caption" or "wp_caption")
+        {
+            return First(["caption"]) ?? "";
+        }
+
+        if (isLayout)
+        {
+            return First(titles) is { } title ? $"\n\n<h3>{title}</h3>\n\n" : "";
+        }
+
+        return name is "embed" || namesUploads ? "\n\n" : Lost(name);
     }
 
     private string Lost(string name)

@@ -144,14 +144,35 @@ internal sealed partial class Uploads
     }
 
     /// <summary>Why an upload stays behind: not everybody could open it. Null without a sign of that.</summary>
-    public string? ReasonAgainst(WordPressItem upload) =>
-        upload.Restriction is { } field ? $"not everybody may have seen it ({field})"
-        : MayBeForeign(upload) ? "it may be a file of another website"
-        : upload.HasPassword ? "it has a password"
-        : upload.Status is not (null or "" or "inherit" or "publish") ? $"it was not public ({upload.Status})"
-        : FileOf(upload.Upload!) is { } file && IsClosed(Path.GetDirectoryName(file)!)
-            ? "not everybody could open the files in its folder"
-        : null;
+    public string? ReasonAgainst(WordPressItem upload)
+    {
+        if (upload.Restriction is { } field)
+        {
+            return $"not everybody may have seen it ({field})";
+        }
+
+        if (MayBeForeign(upload))
+        {
+            return "it may be a file of another website";
+        }
+
+        if (upload.HasPassword)
+        {
+            return "it has a password";
+        }
+
+        if (upload.Status is not (null or "" or "inherit" or "publish"))
+        {
+            return $"it was not public ({upload.Status})";
+        }
+
+        if (FileOf(upload.Upload!) is { } file && IsClosed(Path.GetDirectoryName(file)!))
+        {
+            return "not everybody could open the files in its folder";
+        }
+
+        return null;
+    }
 
     /// <summary>True for the folder of a plugin for members or sales, or one that the web server of the site kept closed.</summary>
     private bool IsClosed(string folder)

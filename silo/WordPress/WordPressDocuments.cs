@@ -11,7 +11,7 @@ namespace NetworkBackend.Silo.WordPress;
 internal sealed class WordPressDocuments(IGrainFactory grains, FileIntake intake)
 {
     /// <summary>The maximum number of files of an update.</summary>
-    private const int Most = 20;
+    private const int MostInPost = 20;
 
     private readonly ConcurrentDictionary<FileId, Lazy<Task<(AttachedFile? File, string? Why)>>> _stored = [];
     private int _added;
@@ -44,7 +44,7 @@ internal sealed class WordPressDocuments(IGrainFactory grains, FileIntake intake
         foreach (var document in linked.Where(it => !Uploads.IsPicture(it)))
         {
             var against = uploads.ReasonAgainst(document)
-                ?? (taken.Count == Most ? "a post can have 20 files here" : null);
+                ?? (taken.Count == MostInPost ? "a post can have 20 files here" : null);
             if (!IsDocument(document) || against is not null)
             {
                 left.AddUpload(document, text.Item, text.Title, against);

@@ -47,15 +47,18 @@ internal sealed partial record WordPressExport(
         }
 
         WordPressExport[] parts = [.. files.Select(ReadFile)];
-        return parts.DistinctBy(it => it.Home).Count() == 1
-            ? parts[0] with
-            {
-                Items = [.. parts.SelectMany(it => it.Items).DistinctBy(it => it.Id == 0 ? new object() : it.Id)],
-                Restricted = [.. parts.SelectMany(it => it.Restricted)],
-            }
-            : throw new SiloRefusedException(
+        if (parts.DistinctBy(it => it.Home).Count() != 1)
+        {
+            throw new SiloRefusedException(
                 $"The folder '{path}' has exports of several sites: {string.Join(", ", parts.Select(it => it.Home).Distinct())}. Import each alone."
             );
+        }
+
+        return parts[0] with
+        {
+            Items = [.. parts.SelectMany(it => it.Items).DistinctBy(it => it.Id == 0 ? new object() : it.Id)],
+            Restricted = [.. parts.SelectMany(it => it.Restricted)],
+        };
     }
 
     private static WordPressExport ReadFile(string file)
@@ -98,15 +101,22 @@ internal sealed partial record WordPressExport(
             throw new SiloRefusedException($"'{file}' cannot be read as a WordPress export: {e.Message} {Advice}", e);
         }
 
-        return items.Count == 0 ? throw new SiloRefusedException($"'{file}' has no posts or pages. {Advice}")
-            : items.All(it => it.Id == 0)
-                ? throw new SiloRefusedException(
-                    $"'{file}' is a feed and not a WordPress export: its items have no id. {Advice}"
-                )
-            : new(header.Home, header.Language, [.. header.Categories], [.. items])
-            {
-                Restricted = [.. header.Restricted],
-            };
+        if (items.Count == 0)
+        {
+            throw new SiloRefusedException($"'{file}' has no posts or pages. {Advice}");
+        }
+
+        if (items.All(it => it.Id == 0))
+        {
+            throw new SiloRefusedException(
+                $"'{file}' is a feed and not a WordPress export: its items have no id. {Advice}"
+            );
+        }
+
+        return new(header.Home, header.Language, [.. header.Categories], [.. items])
+        {
+            Restricted = [.. header.Restricted],
+        };
     }
 
     private static WordPressItem ItemOf(XElement item)
@@ -134,12 +144,7 @@ internal sealed partial record WordPressExport(
                     )),
             ],
             HasPassword: !string.IsNullOrEmpty(Own(item, "post_password")),
-            Comments: item.Elements()
-                .Count(element =>
-                    IsOwn(element, "comment")
-                    && Own(element, "comment_approved") == "1"
-                    && Own(element, "comment_type") is null or "" or "comment"
-                ),
+            Comments: item.Elements().Count(IsApprovedComment),
             LeadPicture: Number(meta["_thumbnail_id"].FirstOrDefault()),
             Upload: Own(item, "attachment_url") is { Length: > 0 } address
                 ? new(
@@ -186,6 +191,11 @@ internal sealed partial record WordPressExport(
 
     private static long? Number(string? text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+
+    private static bool IsApprovedComment(XElement element) =>
+        IsOwn(element, "comment")
+        && Own(element, "comment_approved") == "1"
+        && Own(element, "comment_type") is null or "" or "comment";
 
     /// <summary>Null for 0000-00-00, which WordPress writes for a missing time.</summary>
     private static DateTimeOffset? Time(string? text) =>

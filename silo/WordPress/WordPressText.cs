@@ -47,16 +47,16 @@ internal sealed partial record WordPressText(
         };
     }
 
-    private static string WithReused(string text, Func<long, string?> reused, int depth) =>
-        depth == DeepestBlock
-            ? text
-            : Reused()
-                .Replace(text, match =>
-                    long.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture) is var id
-                    && reused(id) is { } block
-                        ? WithReused(block.ReplaceLineEndings("\n"), reused, depth + 1)
-                        : ""
-                );
+    private static string WithReused(string text, Func<long, string?> reused, int depth)
+    {
+        return depth == DeepestBlock ? text : Reused().Replace(text, Expand);
+
+        string Expand(Match reference)
+        {
+            var id = long.Parse(reference.Groups[1].ValueSpan, CultureInfo.InvariantCulture);
+            return reused(id) is { } block ? WithReused(block.ReplaceLineEndings("\n"), reused, depth + 1) : "";
+        }
+    }
 
     /// <summary>The link in a block without a text, such as that to a social network. Another one is missing here.</summary>
     private static string LinkOf(Match block, SortedSet<string> missing)
@@ -76,12 +76,17 @@ internal sealed partial record WordPressText(
     }
 
     /// <summary>A link to a film or a recording, because texts cannot contain them.</summary>
-    private static string LinkTo(Match media) =>
-        Source().Match(media.Value) is { Success: true } source
-            ? Film().Replace(source.Groups[1].Value, "https://www.youtube.com/watch?v=$1") is var address
-                ? $"\n\n<a href=\"{address}\">{(address.StartsWith("//", StringComparison.Ordinal) ? "https:" : "")}{address}</a>\n\n"
-                : ""
-            : "";
+    private static string LinkTo(Match media)
+    {
+        if (Source().Match(media.Value) is not { Success: true } source)
+        {
+            return "";
+        }
+
+        var address = Film().Replace(source.Groups[1].Value, "https://www.youtube.com/watch?v=$1");
+        var scheme = address.StartsWith("//", StringComparison.Ordinal) ? "https:" : "";
+        return $"\n\n<a href=\"{address}\">{scheme}{address}</a>\n\n";
+    }
 
     private static string Paragraphs(string text)
     {

@@ -49,9 +49,12 @@ internal static partial class WrittenLanguage
             counts.Length > 0
             && counts[0].Value >= Least
             && (counts.Length == 1 || counts[0].Value >= Least * counts[1].Value);
-        return isClear ? counts[0].Key
-            : FeedLanguages.Of(declared) is { } tag && Languages.Known.Contains(tag) ? tag
-            : "nb";
+        if (isClear)
+        {
+            return counts[0].Key;
+        }
+
+        return FeedLanguages.Of(declared) is { } tag && Languages.Known.Contains(tag) ? tag : "nb";
     }
 
     [GeneratedRegex(@"\p{L}+")]

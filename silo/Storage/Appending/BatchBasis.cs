@@ -73,16 +73,16 @@ internal sealed class BatchBasis
             queries.Add(JournalSql.Tail(stream));
         }
 
-        foreach (
-            var row in await session.Query<object>(queries, row =>
-                JournalSql.IsEnd(row) ? JournalSql.ToEnd(row, newest) : JournalSql.ToHead(row)
-            )
-        )
+        var rows = await session.Query<object>(queries, row =>
+            JournalSql.IsEnd(row) ? JournalSql.ToEnd(row, newest) : JournalSql.ToHead(row)
+        );
+        foreach (var row in rows)
         {
             if (row is JournalEnd end)
             {
                 claim.Demand(end);
-                (basis.End, basis.FoundOthers) = (end.Position, end.Position != newest.Position);
+                basis.End = end.Position;
+                basis.FoundOthers = end.Position != newest.Position;
             }
             else
             {

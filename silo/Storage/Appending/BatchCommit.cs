@@ -95,16 +95,17 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
     /// True when the request was decided on the current state: without events, at the expected version; after another append, exactly after that one. The
     /// insert itself checks the version of requests with events.
     /// </summary>
-    private bool IsCurrent(AppendRequest request) =>
-        (
-            !request.Events.IsEmpty
-            || request.Expected == AppendRequest.AnyVersion
-            || (tails.GetValueOrDefault(request.Stream)?.Version ?? 0) == request.Expected
-        )
-        && (
-            request.Follows is not { } follows
-            || (known.TryGetValue((request.Stream, request.Expected), out var head) && head.Append == follows)
-        );
+    private bool IsCurrent(AppendRequest request)
+    {
+        var needsVersionCheck = request.Events.IsEmpty && request.Expected != AppendRequest.AnyVersion;
+        if (needsVersionCheck && (tails.GetValueOrDefault(request.Stream)?.Version ?? 0) != request.Expected)
+        {
+            return false;
+        }
+
+        return request.Follows is not { } follows
+            || (known.TryGetValue((request.Stream, request.Expected), out var head) && head.Append == follows);
+    }
 
     private long Add(int item, long position)
     {

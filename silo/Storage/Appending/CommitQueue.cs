@@ -180,20 +180,18 @@ internal sealed class CommitQueue : IAsyncDisposable
             if (outcome.Failed is { } failed)
             {
                 commit.Forget(heads);
-                return failed is { MayBeRepeated: true, Item: { } repeated }
-                    ? failed with
-                    {
-                        Result = await database.WriteWithRetry(session => commit.FirstOrStale(session, repeated)),
-                    }
-                    : failed;
+                if (failed is not { MayBeRepeated: true, Item: { } repeated })
+                {
+                    return failed;
+                }
+
+                var result = await database.WriteWithRetry(session => commit.FirstOrStale(session, repeated));
+                return failed with { Result = result };
             }
 
             commit.Remember(heads, claim.Known);
             isOnlyWriter = commit.Basis.End is null ? isOnlyWriter : !commit.Basis.FoundOthers;
-            assumesUntil =
-                !isOnlyWriter ? 0
-                : waiting.Reader.Count > 0 ? long.MaxValue
-                : Stopwatch.GetTimestamp() + busyFor;
+            assumesUntil = isOnlyWriter ? BusyUntil() : 0;
             for (var i = 0; i < items.Count; i++)
             {
                 items[i].Finish(outcome.Results[i]);
@@ -217,6 +215,9 @@ internal sealed class CommitQueue : IAsyncDisposable
         }
     }
 
+    /// <summary>The timestamp until which this process counts as busy. There is no limit while writes are waiting.</summary>
+    private long BusyUntil() => waiting.Reader.Count > 0 ? long.MaxValue : Stopwatch.GetTimestamp() + busyFor;
+
     /// <summary>Commits in one round trip, if this process is busy and nobody else has appended; otherwise null, and nothing is written.</summary>
     /// <exception cref="StorageException">The database is unavailable, or the outcome is unknown.</exception>
     private async Task<(BatchCommit Commit, BatchCommit.Outcome Outcome)?> CommitAssuming(List<WriteItem> items)
@@ -237,10 +238,13 @@ internal sealed class CommitQueue : IAsyncDisposable
             return Commit(items, basis, session);
         });
 
-        // What overtook a second attempt can be the first one.
-        return outcome.Failed is not { IsOvertaken: true } ? (commit, outcome)
-            : attempts == 1 ? null
-            : throw Fault.Unavailable.ToException();
+        if (outcome.Failed is not { IsOvertaken: true })
+        {
+            return (commit, outcome);
+        }
+
+        // A second attempt may have been overtaken by the first, so its outcome is unknown.
+        return attempts == 1 ? null : throw Fault.Unavailable.ToException();
     }
 
     /// <summary>Begins anew each time, because another process may have taken the positions of an earlier attempt.</summary>

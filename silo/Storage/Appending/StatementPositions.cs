@@ -5,11 +5,16 @@ namespace NetworkBackend.Silo.Storage.Appending;
 internal static class StatementPositions
 {
     /// <summary>Replaces the placeholder for the position with that of the event.</summary>
-    public static Statement At(this Statement statement, long position) =>
-        statement.Values.Contains(EventPosition.OfThisEvent)
-            ? statement with
-            {
-                Values = [.. statement.Values.Select(value => value is EventPosition ? position : value)],
-            }
-            : statement;
+    public static Statement At(this Statement statement, long position)
+    {
+        if (!statement.Values.Contains(EventPosition.OfThisEvent))
+        {
+            return statement;
+        }
+
+        return statement with
+        {
+            Values = [.. statement.Values.Select(value => value is EventPosition ? position : value)],
+        };
+    }
 }

@@ -20,7 +20,7 @@ internal sealed partial class AnchorService(
     ILogger<AnchorService> log
 ) : BackgroundService
 {
-    private static readonly TimeSpan look = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan pollInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>The time limit for the anchor at the stop. It is separate from the host's limit, which running requests or Orleans may have used up.</summary>
     private static readonly TimeSpan atTheStop = TimeSpan.FromSeconds(5);
@@ -39,7 +39,10 @@ internal sealed partial class AnchorService(
         await start.Ready.WaitAsync(stoppingToken);
         long last = 0;
         var written = clock.GetTimestamp();
-        using var timer = new PeriodicTimer(look < options.AnchorDelay ? look : options.AnchorDelay, clock);
+        using var timer = new PeriodicTimer(
+            pollInterval < options.AnchorDelay ? pollInterval : options.AnchorDelay,
+            clock
+        );
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             var head = await Head(stoppingToken) ?? last;
@@ -58,13 +61,12 @@ internal sealed partial class AnchorService(
     {
         try
         {
-            return (
-                await database.Read(
-                    Statement.Of($"SELECT position FROM journal_head"),
-                    row => row.Long("position"),
-                    cancellation
-                )
-            )[0];
+            var positions = await database.Read(
+                Statement.Of($"SELECT position FROM journal_head"),
+                row => row.Long("position"),
+                cancellation
+            );
+            return positions[0];
         }
         catch (StorageException)
         {

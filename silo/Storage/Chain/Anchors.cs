@@ -206,12 +206,13 @@ internal sealed class Anchors(
         return Convert.ToHexStringLower(digest.GetHashAndReset());
     }
 
-    private async Task<long> Head(CancellationToken cancellation) =>
-        (
-            await database.Read(
-                Statement.Of($"SELECT position FROM journal_head"),
-                row => row.Long("position"),
-                cancellation
-            )
-        )[0];
+    private async Task<long> Head(CancellationToken cancellation)
+    {
+        var positions = await database.Read(
+            Statement.Of($"SELECT position FROM journal_head"),
+            row => row.Long("position"),
+            cancellation
+        );
+        return positions[0];
+    }
 }

@@ -64,16 +64,20 @@ internal sealed class ChainWalk(IDatabase database, JournalKey key)
     }
 
     /// <summary>The event after which an earlier verification stopped; null if it no longer exists.</summary>
-    public async Task<Link?> LinkAt(string stream, long version, CancellationToken cancellation) =>
-        version == 0
-            ? new(stream, 0, 0, HashedEvent.Beginning)
-            : (
-                await database.Read(
-                    Statement.Of($"SELECT position, hash FROM journal WHERE stream = {stream} AND version = {version}"),
-                    row => new Link(stream, version, row.Long("position"), row.Bytes("hash")),
-                    cancellation
-                )
-            ).FirstOrDefault();
+    public async Task<Link?> LinkAt(string stream, long version, CancellationToken cancellation)
+    {
+        if (version == 0)
+        {
+            return new(stream, 0, 0, HashedEvent.Beginning);
+        }
+
+        var links = await database.Read(
+            Statement.Of($"SELECT position, hash FROM journal WHERE stream = {stream} AND version = {version}"),
+            row => new Link(stream, version, row.Long("position"), row.Bytes("hash")),
+            cancellation
+        );
+        return links.FirstOrDefault();
+    }
 
     private string? Broken(Link last, long position, byte[] hash, HashedEvent hashed)
     {

@@ -58,7 +58,8 @@ internal sealed class JournalKeyReplacement(
             foreach (var (position, hashed) in page)
             {
                 hash = hashed.Hash(key.Bytes, hashed.Stream == stream ? hash : HashedEvent.Beginning);
-                (stream, version) = (hashed.Stream, hashed.Version);
+                stream = hashed.Stream;
+                version = hashed.Version;
                 changes.Add(Statement.Of($"UPDATE journal SET hash = {hash} WHERE position = {position}"));
             }
 

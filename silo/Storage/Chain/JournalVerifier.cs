@@ -115,7 +115,9 @@ internal sealed partial class JournalVerifier(
             walk.Seen?.Invoke(walk.Events);
         }
 
-        (walk.Last, walk.Streams, walk.Break) = (page.Last, walk.Streams + page.Streams, page.Break);
+        walk.Last = page.Last;
+        walk.Streams += page.Streams;
+        walk.Break = page.Break;
         if (walk is { Only: { } stream, Break: null })
         {
             var (compared, wrong) = await texts.Verify(
@@ -123,7 +125,8 @@ internal sealed partial class JournalVerifier(
                 page.Payloads.SelectMany(it => Hash().Matches(it)).Select(it => it.Value),
                 cancellation
             );
-            (walk.Texts, walk.Break) = (walk.Texts + compared, wrong);
+            walk.Texts += compared;
+            walk.Break = wrong;
         }
 
         walk.At = !page.IsLast
@@ -169,25 +172,27 @@ internal sealed partial class JournalVerifier(
     private async Task AllTexts(Walk walk, CancellationToken cancellation)
     {
         var page = await texts.Next(walk.At.Name, cancellation);
-        (walk.Texts, walk.Break) = (walk.Texts + page.Texts, page.Break);
+        walk.Texts += page.Texts;
+        walk.Break = page.Break;
         walk.At = page.Last is { } last ? new(Part.Texts, 0, last) : new(Part.Said, 0, "");
     }
 
     private async Task AllSaid(Walk walk, CancellationToken cancellation)
     {
-        var (last, found) = await texts.NextSaid(walk.At.Name, cancellation);
+        var (last, found) = await texts.NextVariants(walk.At.Name, cancellation);
         walk.Break = found;
         walk.At = last is null ? new(Part.End, 0, "") : new(Part.Said, 0, last);
     }
 
-    private async Task<long> Head(CancellationToken cancellation) =>
-        (
-            await database.Read(
-                Statement.Of($"SELECT position FROM journal_head"),
-                row => row.Long("position"),
-                cancellation
-            )
-        )[0];
+    private async Task<long> Head(CancellationToken cancellation)
+    {
+        var positions = await database.Read(
+            Statement.Of($"SELECT position FROM journal_head"),
+            row => row.Long("position"),
+            cancellation
+        );
+        return positions[0];
+    }
 
     [GeneratedRegex("(?<![0-9a-f])[0-9a-f]{64}(?![0-9a-f])")]
     private static partial Regex Hash();
@@ -198,14 +203,22 @@ internal sealed partial class JournalVerifier(
     private sealed record VerificationCursor(Part Part, long Number, string Name)
     {
         /// <summary>Parses a cursor; null if it is invalid.</summary>
-        public static VerificationCursor? Read(string? text) =>
-            text?.Split(' ', 3) is [var part, var number, var name]
-            && Enum.TryParse<Part>(part, out var known)
-            && Enum.IsDefined(known)
-            && known != Part.End
-            && long.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var value)
+        public static VerificationCursor? Read(string? text)
+        {
+            if (text?.Split(' ', 3) is not [var part, var number, var name])
+            {
+                return null;
+            }
+
+            if (!Enum.TryParse<Part>(part, out var known) || !Enum.IsDefined(known) || known == Part.End)
+            {
+                return null;
+            }
+
+            return long.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var value)
                 ? new(known, value, name)
                 : null;
+        }
 
         public override string ToString() =>
             string.Create(CultureInfo.InvariantCulture, $"{(int)Part} {Number} {Name}");

@@ -77,7 +77,8 @@ internal sealed partial class KnownJournal(
         {
             lock (keeping)
             {
-                if (newest is var known && known.Position > 0 && known != kept)
+                var known = newest;
+                if (known.Position > 0 && known != kept)
                 {
                     PrivateFile.Write(file, known.ToString());
                     kept = known;
@@ -130,13 +131,12 @@ internal sealed partial class KnownJournal(
 
     private async Task TakeIn(CancellationToken cancellation)
     {
-        newest = (
-            await database.Read(
-                JournalSql.Newest(),
-                row => new KnownEvent(row.Long("position"), row.Bytes("hash")),
-                cancellation
-            )
-        ).FirstOrDefault(KnownEvent.None);
+        var events = await database.Read(
+            JournalSql.Newest(),
+            row => new KnownEvent(row.Long("position"), row.Bytes("hash")),
+            cancellation
+        );
+        newest = events.FirstOrDefault(KnownEvent.None);
         await siloEpoch.Store(cancellation);
         File.Delete(file);
         kept = KnownEvent.None;

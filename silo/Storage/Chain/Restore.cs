@@ -29,7 +29,7 @@ internal sealed class Restore(
     /// <exception cref="StartRefusedException">The event log differs, and no restore was declared.</exception>
     public async Task Prepare(CancellationToken cancellation)
     {
-        if (await due.Look(cancellation) || options.Restored)
+        if (await due.IsFirstStartAfterRestore(cancellation) || options.Restored)
         {
             // The files are written last. If the process dies before that, the next start repeats these steps.
             await erasures.Repeat(cancellation);
@@ -59,9 +59,9 @@ internal sealed class Restore(
 
     /// <summary>The same before <c>--prepare</c>. It leaves the new epoch to the start, because each declared restore begins one.</summary>
     /// <exception cref="StartRefusedException">The event log differs, and no restore was declared.</exception>
-    public async Task Look(CancellationToken cancellation)
+    public async Task CheckBeforePreparation(CancellationToken cancellation)
     {
-        if (!await due.Look(cancellation) && !options.Restored)
+        if (!await due.IsFirstStartAfterRestore(cancellation) && !options.Restored)
         {
             await Prepare(cancellation);
         }
@@ -73,9 +73,10 @@ internal sealed class Restore(
     private Task<long> Raise() =>
         database.Write(async session =>
         {
-            var known = (
-                await session.Query($"SELECT value FROM installation WHERE name = {"epoch"}", row => row.Text("value"))
-            )[0];
+            var rows = await session.Query($"SELECT value FROM installation WHERE name = {"epoch"}", row =>
+                row.Text("value")
+            );
+            var known = rows[0];
             var epoch = Math.Max(
                 long.Parse(known, CultureInfo.InvariantCulture) + 1,
                 clock.GetUtcNow().ToUnixTimeSeconds()

@@ -72,7 +72,7 @@ internal sealed class RestoreDue(StorageOptions options, IDatabase database)
 
     /// <summary>True at the first start after a restore.</summary>
     /// <exception cref="StartRefusedException">The file belongs to another database.</exception>
-    public async Task<bool> Look(CancellationToken cancellation)
+    public async Task<bool> IsFirstStartAfterRestore(CancellationToken cancellation)
     {
         if (!IsThere)
         {
@@ -105,12 +105,13 @@ internal sealed class RestoreDue(StorageOptions options, IDatabase database)
 
     private string[] Word() => System.IO.File.ReadAllText(File).Trim().Split(' ');
 
-    private async Task<string?> Known(CancellationToken cancellation) =>
-        (
-            await database.Read(
-                Statement.Of($"SELECT value FROM installation WHERE name = {Row}"),
-                row => row.Text("value"),
-                cancellation
-            )
-        ).FirstOrDefault();
+    private async Task<string?> Known(CancellationToken cancellation)
+    {
+        var values = await database.Read(
+            Statement.Of($"SELECT value FROM installation WHERE name = {Row}"),
+            row => row.Text("value"),
+            cancellation
+        );
+        return values.FirstOrDefault();
+    }
 }

@@ -52,13 +52,12 @@ internal sealed partial class RestoreErasures(
             cancellation.ThrowIfCancellationRequested();
         }
 
-        var counts = (
-            await database.Read(
-                Statement.Of($"SELECT kind, COUNT(*) AS number FROM erasure WHERE due GROUP BY kind"),
-                row => (Kind: row.Text("kind"), Number: row.Long("number")),
-                cancellation
-            )
-        ).ToDictionary(it => it.Kind, it => it.Number);
+        var rows = await database.Read(
+            Statement.Of($"SELECT kind, COUNT(*) AS number FROM erasure WHERE due GROUP BY kind"),
+            row => (Kind: row.Text("kind"), Number: row.Long("number")),
+            cancellation
+        );
+        var counts = rows.ToDictionary(it => it.Kind, it => it.Number);
         Repeated(
             counts.GetValueOrDefault(Erasure.Person),
             counts.GetValueOrDefault(Erasure.Registration),
@@ -72,17 +71,11 @@ internal sealed partial class RestoreErasures(
     private Task<long> Remember(Erasure[] page, long number) =>
         database.Write(async session =>
         {
-            var known = (
-                await session.Query(
-                    [
-                        Statements.In(
-                            "SELECT number, kind, owner, id FROM erasure WHERE id IN",
-                            page.Select(it => it.Id)
-                        ),
-                    ],
-                    Erasure.Of
-                )
-            ).ToDictionary(it => it with { Number = 0 }, it => it.Number);
+            var rows = await session.Query(
+                [Statements.In("SELECT number, kind, owner, id FROM erasure WHERE id IN", page.Select(it => it.Id))],
+                Erasure.Of
+            );
+            var known = rows.ToDictionary(it => it with { Number = 0 }, it => it.Number);
             foreach (var erasure in page.Where(it => known.GetValueOrDefault(it with { Number = 0 }) < it.Number))
             {
                 known[erasure with { Number = 0 }] = ++number;
@@ -153,9 +146,9 @@ internal sealed partial class RestoreErasures(
                 new(
                     $"""
                     INSERT INTO installation (name, value) SELECT @p0, '1' WHERE EXISTS (
-                      SELECT 1 FROM journal j JOIN content c ON c.stream = j.stream WHERE j.stream = @p1 AND c.hash = @p2 AND NOT c.redacted AND {EventTexts.HashIn(
-                        "j"
-                    )} = c.hash)
+                      SELECT 1 FROM journal j JOIN content c ON c.stream = j.stream
+                      WHERE j.stream = @p1 AND c.hash = @p2 AND NOT c.redacted
+                      AND {EventTexts.HashIn("j")} = c.hash)
                     ON CONFLICT (name) DO NOTHING
                     """,
                     [ReadModelRebuild.Due, erasure.Owner, erasure.Id]

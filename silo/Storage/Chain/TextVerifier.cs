@@ -72,7 +72,7 @@ internal sealed class TextVerifier(IDatabase database)
     /// <param name="after">The last entry of the previous page; empty to begin.</param>
     /// <param name="cancellation">Stops the query.</param>
     /// <returns>The last entry if there are more, and the first missing text.</returns>
-    public async Task<(string? Last, JournalBreak? Break)> NextSaid(string after, CancellationToken cancellation)
+    public async Task<(string? Last, JournalBreak? Break)> NextVariants(string after, CancellationToken cancellation)
     {
         var place = after.Split(' ') is [var id, var number, var which]
             ? (Id: id, Revision: Number(number), At: Number(which))
@@ -96,25 +96,19 @@ internal sealed class TextVerifier(IDatabase database)
                 ),
             cancellation
         );
-        return page.FirstOrDefault(it => it.IsMissing) is { IsMissing: true } missing
-            ? (
-                null,
-                new(
-                    Position: null,
-                    $"update/u:{missing.Update}",
-                    Version: null,
-                    $"The text {missing.Hash} of revision {missing.Revision} is missing."
-                )
-            )
-            : (
-                page.Length == Page
-                    ? string.Create(
-                        CultureInfo.InvariantCulture,
-                        $"{page[^1].Update} {page[^1].Revision} {page[^1].At}"
-                    )
-                    : null,
-                null
-            );
+        if (page.FirstOrDefault(it => it.IsMissing) is { IsMissing: true } missing)
+        {
+            var detail = $"The text {missing.Hash} of revision {missing.Revision} is missing.";
+            return (null, new(Position: null, $"update/u:{missing.Update}", Version: null, detail));
+        }
+
+        if (page.Length != Page)
+        {
+            return (null, null);
+        }
+
+        var last = page[^1];
+        return (string.Create(CultureInfo.InvariantCulture, $"{last.Update} {last.Revision} {last.At}"), null);
 
         static long Number(string text) =>
             long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
@@ -131,13 +125,23 @@ internal sealed class TextVerifier(IDatabase database)
         );
 
     private static JournalBreak? Broken(ImmutableArray<(string Hash, string Stream, string? Wrong)> page) =>
-        page.FirstOrDefault(it => it.Wrong is not null) is { Wrong: { } wrong } it
-            ? new(Position: null, it.Stream, Version: null, $"The text {it.Hash} {wrong}.")
+        page.FirstOrDefault(it => it.Wrong is not null) is { Wrong: { } wrong } text
+            ? new(Position: null, text.Stream, Version: null, $"The text {text.Hash} {wrong}.")
             : null;
 
-    private static string? Wrong(DatabaseRow row) =>
-        row.Bool("redacted") && !row.Bool("listed") ? "was removed without a redaction"
-        : !row.Bool("redacted") && row.Bool("listed") ? "was redacted, but exists again"
-        : row.Bool("redacted") || WrittenText.Hash(row.Text("title"), row.Text("body")) == row.Text("hash") ? null
-        : "was changed after it was written";
+    private static string? Wrong(DatabaseRow row)
+    {
+        if (row.Bool("redacted"))
+        {
+            return row.Bool("listed") ? null : "was removed without a redaction";
+        }
+
+        if (row.Bool("listed"))
+        {
+            return "was redacted, but exists again";
+        }
+
+        var hash = WrittenText.Hash(row.Text("title"), row.Text("body"));
+        return hash == row.Text("hash") ? null : "was changed after it was written";
+    }
 }

@@ -24,21 +24,26 @@ internal sealed class PostgresColumns(InsertedRow row)
                 && rows.Select(values => values[place]).FirstOrDefault(it => it is not null) is { } value
             )
             {
-                (types[place], sql) = (value.GetType(), null);
+                types[place] = value.GetType();
+                sql = null;
             }
         }
 
-        return new(sql ??= Text(), [.. Known.Select(place => Column(types[place]!, rows, place))], rule);
+        sql ??= Text();
+        return new(sql, [.. Known.Select(place => Column(types[place]!, rows, place))], rule);
     }
 
     private IEnumerable<int> Known => Enumerable.Range(0, types.Length).Where(place => types[place] is not null);
 
     private string Text()
     {
-        var values = row.Values.Select(it =>
-            it.Place is not { } place ? it.Text
-            : types[place] is null ? "NULL"
-            : string.Create(CultureInfo.InvariantCulture, $"n.v{place}")
+        var values = row.Values.Select(value =>
+            value.Place switch
+            {
+                null => value.Text,
+                int place when types[place] is null => "NULL",
+                int place => string.Create(CultureInfo.InvariantCulture, $"n.v{place}"),
+            }
         );
         var columns = Known.Select(place => string.Create(CultureInfo.InvariantCulture, $"v{place}"));
         var places = Known.Select((_, i) => string.Create(CultureInfo.InvariantCulture, $"@p{i}"));
@@ -50,11 +55,27 @@ internal sealed class PostgresColumns(InsertedRow row)
 
     private static Array Column(Type type, IReadOnlyList<ImmutableArray<object?>> rows, int place)
     {
-        return type == typeof(string) ? Of(it => (string)it)
-            : type == typeof(bool) ? Of<bool?>(it => (bool)it)
-            : type == typeof(DateTimeOffset) ? Of<DateTime?>(it => ((DateTimeOffset)it).UtcDateTime)
-            : type == typeof(byte[]) ? Of(it => (byte[])it)
-            : Of<long?>(it => Convert.ToInt64(it, CultureInfo.InvariantCulture));
+        if (type == typeof(string))
+        {
+            return Of(it => (string)it);
+        }
+
+        if (type == typeof(bool))
+        {
+            return Of<bool?>(it => (bool)it);
+        }
+
+        if (type == typeof(DateTimeOffset))
+        {
+            return Of<DateTime?>(it => ((DateTimeOffset)it).UtcDateTime);
+        }
+
+        if (type == typeof(byte[]))
+        {
+            return Of(it => (byte[])it);
+        }
+
+        return Of<long?>(it => Convert.ToInt64(it, CultureInfo.InvariantCulture));
 
         T?[] Of<T>(Func<object, T> read) =>
             [.. rows.Select(values => values[place] is { } value ? read(value) : default)];

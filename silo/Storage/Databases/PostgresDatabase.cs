@@ -22,7 +22,8 @@ internal sealed partial class PostgresDatabase : IDatabase
 
     public PostgresDatabase(StorageOptions options, ILogger<PostgresDatabase> log)
     {
-        (this.options, this.log) = (options, log);
+        this.options = options;
+        this.log = log;
         ConnectionString = PostgresDialect.Connection(options).ConnectionString;
         Readers = PostgresPool.ForReads(options);
         writers = PostgresPool.ForWrites(options);

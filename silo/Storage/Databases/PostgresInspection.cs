@@ -103,15 +103,14 @@ internal static class PostgresInspection
     {
         try
         {
-            return (
-                await PostgresSession.Query(
-                    connection,
-                    null,
-                    [limits],
-                    row => new ConnectionLimits((int)row.Long("available"), isBehindPooler, (int)row.Long("silos")),
-                    cancellation
-                )
-            )[0];
+            var rows = await PostgresSession.Query(
+                connection,
+                null,
+                [limits],
+                row => new ConnectionLimits((int)row.Long("available"), isBehindPooler, (int)row.Long("silos")),
+                cancellation
+            );
+            return rows[0];
         }
         catch (PostgresException error) when (error.SqlState == PostgresErrorCodes.InsufficientPrivilege)
         {

@@ -10,7 +10,7 @@ internal sealed class PostgresLock : IProcessLock
     public const string Channel = "process_lock";
 
     private const int SecondsToAnswer = 3;
-    private static readonly TimeSpan look = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan probeInterval = TimeSpan.FromSeconds(2);
 
     private readonly NpgsqlConnection connection;
     private bool isInterrupted;
@@ -64,9 +64,10 @@ internal sealed class PostgresLock : IProcessLock
         {
             while (!isInterrupted)
             {
-                await connection.WaitAsync(look, cancellation);
+                await connection.WaitAsync(probeInterval, cancellation);
                 await using var command = connection.CreateCommand();
-                (command.CommandText, command.CommandTimeout) = ("SELECT 1", SecondsToAnswer);
+                command.CommandText = "SELECT 1";
+                command.CommandTimeout = SecondsToAnswer;
                 await command.ExecuteNonQueryAsync(cancellation);
             }
         }

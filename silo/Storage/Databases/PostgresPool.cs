@@ -71,7 +71,8 @@ internal sealed class PostgresPool : DbDataSource
     public static PostgresPool ForInspection(StorageOptions options)
     {
         var target = PostgresDialect.LockConnection(options);
-        (target.MaxAutoPrepare, target.CommandTimeout) = (0, target.Timeout);
+        target.MaxAutoPrepare = 0;
+        target.CommandTimeout = target.Timeout;
         return new("inspection", target, settings: null);
     }
 
@@ -80,7 +81,8 @@ internal sealed class PostgresPool : DbDataSource
     {
         if (size < target.MaxPoolSize)
         {
-            (target.MinPoolSize, target.MaxPoolSize) = (Math.Min(target.MinPoolSize, size), size);
+            target.MinPoolSize = Math.Min(target.MinPoolSize, size);
+            target.MaxPoolSize = size;
             var larger = initial;
             initial = Build(target, purpose);
             Source = initial;

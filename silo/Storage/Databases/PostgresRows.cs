@@ -22,7 +22,11 @@ internal sealed class PostgresRows
     private readonly List<(int Column, string Value, int? Item)> between = [];
     private bool isClosed;
 
-    private PostgresRows(InsertedRow row, Statement first) => (this.row, this.first) = (row, first);
+    private PostgresRows(InsertedRow row, Statement first)
+    {
+        this.row = row;
+        this.first = first;
+    }
 
     /// <summary>Merges the inserts among the statements of a batch.</summary>
     /// <param name="statements">The statements in order.</param>
@@ -63,11 +67,13 @@ internal sealed class PostgresRows
     private bool TryAdd(BatchStatement statement)
     {
         var values = statement.Statement.Values;
+        if (isClosed || statement.Statement.Sql != first.Sql || statement.Statement.Rule != first.Rule)
+        {
+            return false;
+        }
+
         if (
-            isClosed
-            || statement.Statement.Sql != first.Sql
-            || statement.Statement.Rule != first.Rule
-            || between.Any(change =>
+            between.Any(change =>
                 change.Item == statement.Item || Value(values, change.Column) as string == change.Value
             )
         )
@@ -82,7 +88,8 @@ internal sealed class PostgresRows
                 '\n',
                 row.Key.Select(column => Convert.ToString(Value(values, column), CultureInfo.InvariantCulture))
             );
-            roundsOfKeys[key] = (round = roundsOfKeys.GetValueOrDefault(key)) + 1;
+            round = roundsOfKeys.GetValueOrDefault(key);
+            roundsOfKeys[key] = round + 1;
         }
 
         if (round == rounds.Count)
@@ -101,12 +108,9 @@ internal sealed class PostgresRows
     private void Pass(ChangedRows? changed, BatchStatement statement)
     {
         var column = changed is null ? -1 : row.Columns.IndexOf(changed.Column);
-        if (
-            column >= 0
-            && row.Values[column].Place is not null
-            && (row.Key.IsEmpty || row.Key.Contains(column))
-            && statement.Statement.Values[changed!.Value] is string value
-        )
+        var isComparable =
+            column >= 0 && row.Values[column].Place is not null && (row.Key.IsEmpty || row.Key.Contains(column));
+        if (isComparable && statement.Statement.Values[changed!.Value] is string value)
         {
             between.Add((column, value, statement.Item));
         }

@@ -35,7 +35,8 @@ internal sealed partial class SqliteDatabase : IDatabase
 
     public SqliteDatabase(StorageOptions options, ILogger<SqliteDatabase> log)
     {
-        (this.options, this.log) = (options, log);
+        this.options = options;
+        this.log = log;
         ConnectionString = new SqliteConnectionStringBuilder
         {
             DataSource = Path.Combine(Path.GetFullPath(options.DataFolder), DataFiles.Sqlite),

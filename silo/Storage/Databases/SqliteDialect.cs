@@ -57,10 +57,10 @@ internal static class SqliteDialect
     /// <summary>The settings of every connection. The journal mode is stored in the file, the others apply to one connection.</summary>
     public static string Settings(StorageOptions options) =>
         options.ReadOnly
-            ? Patience(options)
+            ? BusyTimeout(options)
             : string.Create(
                 CultureInfo.InvariantCulture,
-                $"PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; {Patience(options)} PRAGMA journal_size_limit = 67108864;"
+                $"PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; {BusyTimeout(options)} PRAGMA journal_size_limit = 67108864;"
             );
 
     /// <summary>
@@ -91,14 +91,14 @@ internal static class SqliteDialect
         }
         finally
         {
-            Setting(connection, Patience(options));
+            Setting(connection, BusyTimeout(options));
         }
     }
 
     public static bool InTransaction(SqliteConnection connection) =>
         SQLitePCL.raw.sqlite3_get_autocommit(connection.Handle) == 0;
 
-    private static string Patience(StorageOptions options) =>
+    private static string BusyTimeout(StorageOptions options) =>
         string.Create(
             CultureInfo.InvariantCulture,
             $"PRAGMA busy_timeout = {options.LockTimeout.TotalMilliseconds:F0};"

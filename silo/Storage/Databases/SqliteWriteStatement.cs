@@ -69,19 +69,19 @@ internal sealed class SqliteWriteStatement : IDisposable
         value switch
         {
             string { Length: 0 } => raw.sqlite3_bind_text(statement, place, ""),
-            string it => BindText(place, it),
-            long it => raw.sqlite3_bind_int64(statement, place, it),
-            int it => raw.sqlite3_bind_int64(statement, place, it),
-            byte[] it => raw.sqlite3_bind_blob(statement, place, it),
+            string text => BindText(place, text),
+            long number => raw.sqlite3_bind_int64(statement, place, number),
+            int number => raw.sqlite3_bind_int64(statement, place, number),
+            byte[] bytes => raw.sqlite3_bind_blob(statement, place, bytes),
             _ => raw.sqlite3_bind_null(statement, place),
         };
 
     private int BindText(int place, string value)
     {
-        var most = Encoding.UTF8.GetMaxByteCount(value.Length);
-        if (text.Length < most)
+        var maxBytes = Encoding.UTF8.GetMaxByteCount(value.Length);
+        if (text.Length < maxBytes)
         {
-            text = new byte[most];
+            text = new byte[maxBytes];
         }
 
         return raw.sqlite3_bind_text(statement, place, text.AsSpan(0, Encoding.UTF8.GetBytes(value, text)));

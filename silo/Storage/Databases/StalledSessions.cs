@@ -15,14 +15,14 @@ internal static class StalledSessions
     /// Ends those that have written something, and gives the <c>place</c> of each. None of them has begun its commit, and a commit that waits for a standby is
     /// not among them.
     /// </summary>
-    /// <param name="patience">How long ago their last statement began, at least.</param>
-    public static Statement End(TimeSpan patience) =>
+    /// <param name="timeout">How long ago their last statement began, at least.</param>
+    public static Statement End(TimeSpan timeout) =>
         Statement.Of(
             $"""
             SELECT coalesce(host(client_addr), 'the machine of the database') AS place, pg_terminate_backend(pid) AS ended FROM pg_stat_activity
             WHERE datname = current_database() AND usename = current_user AND application_name = current_setting('application_name')
               AND backend_xid IS NOT NULL AND state = 'active' AND wait_event IN ('ClientRead', 'ClientWrite')
-              AND query_start < now() - {(long)patience.TotalMilliseconds} * interval '1 millisecond'
+              AND query_start < now() - {(long)timeout.TotalMilliseconds} * interval '1 millisecond'
             """
         );
 }

@@ -37,14 +37,14 @@ internal sealed partial class StatementText
     /// <summary>The rows of an update or delete that selects them by the value of a column; otherwise null.</summary>
     public ChangedRows? Changed { get; }
 
-    public static StatementText Of(string sql) => known.GetOrAdd(sql, static it =>
+    public static StatementText Of(string sql) => known.GetOrAdd(sql, static text =>
         {
             if (known.Count > MostTexts)
             {
                 known.Clear();
             }
 
-            return new(it);
+            return new(text);
         });
 
     /// <summary>True if it may read or write this table.</summary>
@@ -72,14 +72,17 @@ internal sealed partial class StatementText
 internal sealed record ChangedRows(string Table, string Column, int Value)
 {
     /// <summary>Null if the statement changes that column.</summary>
-    public static ChangedRows? Of(Match change) =>
-        change.Groups["set"].Value.Contains($"{change.Groups["column"].Value} =", StringComparison.Ordinal)
-            ? null
-            : new(
-                change.Groups["table"].Value,
-                change.Groups["column"].Value,
-                int.Parse(change.Groups["value"].ValueSpan[2..], CultureInfo.InvariantCulture)
-            );
+    public static ChangedRows? Of(Match change)
+    {
+        var column = change.Groups["column"].Value;
+        if (change.Groups["set"].Value.Contains($"{column} =", StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        var valueIndex = int.Parse(change.Groups["value"].ValueSpan[2..], CultureInfo.InvariantCulture);
+        return new(change.Groups["table"].Value, column, valueIndex);
+    }
 }
 
 /// <summary>The row of an insert or upsert.</summary>
@@ -107,20 +110,25 @@ internal sealed record InsertedRow(
         ImmutableArray<int> key = insert.Groups["key"].Success
             ? [.. Names(insert.Groups["key"].Value).Select(it => columns.IndexOf(it))]
             : [];
-        return
-            columns.Length == values.Length
-            && values.Any(it => it.Place is not null)
-            && values.All(it => it.Place is not null || !it.Text.Contains('@'))
-            && key.All(it => it >= 0 && values[it].Place is not null)
-            ? new(
-                insert.Groups["table"].Value,
-                columns,
-                values,
-                key,
-                insert.Groups["update"].Success,
-                insert.Groups["rest"].Value
-            )
-            : null;
+        if (columns.Length != values.Length || values.All(it => it.Place is null))
+        {
+            return null;
+        }
+
+        var hasExpression = values.Any(it => it.Place is null && it.Text.Contains('@'));
+        if (hasExpression || key.Any(it => it < 0 || values[it].Place is null))
+        {
+            return null;
+        }
+
+        return new(
+            insert.Groups["table"].Value,
+            columns,
+            values,
+            key,
+            insert.Groups["update"].Success,
+            insert.Groups["rest"].Value
+        );
     }
 
     private static int? Place(string value) =>

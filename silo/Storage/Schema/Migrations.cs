@@ -50,14 +50,12 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<Script> scri
                 var missing = scripts
                     .Where(script => !applied.Any(one => one.Script.Number == script.Number))
                     .ToImmutableArray();
-                if (
-                    missing.FirstOrDefault(script =>
-                        !applied.IsEmpty && (script.Rebuilds || script.Form > applied.Max(one => one.Form))
-                    ) is
-                    { } alone
-                )
+                var needsDowntime = missing.FirstOrDefault(script =>
+                    !applied.IsEmpty && (script.Rebuilds || script.Form > applied.Max(one => one.Form))
+                );
+                if (needsDowntime is not null)
                 {
-                    await DemandStopped(session, alone);
+                    await DemandStopped(session, needsDowntime);
                 }
 
                 foreach (var script in missing)

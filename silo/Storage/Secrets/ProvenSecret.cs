@@ -80,13 +80,9 @@ internal sealed record ProvenSecret(string Name, string File, string? Given)
 
         if (System.IO.File.Exists(File))
         {
-            return string.Equals(
-                System.IO.File.ReadAllText(File, Encoding.ASCII).Trim(),
-                Convert.ToHexStringLower(secret),
-                StringComparison.OrdinalIgnoreCase
-            )
-                ? KeptSecret.There
-                : KeptSecret.Another;
+            var stored = System.IO.File.ReadAllText(File, Encoding.ASCII).Trim();
+            var isSame = string.Equals(stored, Convert.ToHexStringLower(secret), StringComparison.OrdinalIgnoreCase);
+            return isSame ? KeptSecret.There : KeptSecret.Another;
         }
 
         PrivateFile.Write(File, Convert.ToHexStringLower(secret));
