@@ -46,7 +46,7 @@ internal sealed class DeskPages(
         CancellationToken cancellation
     )
     {
-        SiteContext Bare(string tag) => new(SiteWords.In(tag), host, "/desk", now);
+        SiteContext Bare(string tag) => new(SiteWords.In(tag), host, DeskLinks.Choice, now);
         var bare = request(Bare(language.OfRequest), DeskWords.In(language.OfRequest));
         try
         {

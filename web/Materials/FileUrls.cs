@@ -7,6 +7,9 @@ namespace NetworkBackend.Web.Materials;
 /// <summary>The URLs of files. They can be printed: the name in them may be an old one, and a new version has the same.</summary>
 public static class FileUrls
 {
+    /// <summary>The path that all files are below, on the site and at each desk.</summary>
+    public const string Folder = "/filer";
+
     /// <summary>The query parameter that selects an earlier version by its number.</summary>
     public const string Version = "versjon";
 
@@ -17,7 +20,7 @@ public static class FileUrls
     {
         var name = Path.GetFileNameWithoutExtension(file.Name);
         var ending = Path.GetExtension(file.Name).ToLowerInvariant();
-        return $"{desk}/filer/{file.Address}/{(SiteLinks.Slug(name) is { Length: > 0 } slug ? slug : "fil")}{ending}";
+        return $"{desk}{Folder}/{file.Address}/{(SiteLinks.Slug(name) is { Length: > 0 } slug ? slug : "fil")}{ending}";
     }
 
     /// <summary>Returns the path of exactly this version.</summary>

@@ -1,5 +1,7 @@
 using System.Globalization;
 using NetworkBackend.Pictures;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Pictures;
 
 namespace NetworkBackend.Web.Pictures;
 
@@ -23,7 +25,7 @@ public static class PictureUrls
     public static string Of(ShownPicture picture, int width = Usual, string? desk = null) =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{(desk is null ? Public : $"{desk}/bilder")}/{picture.Id}-{picture.Widths.FirstOrDefault(it => it >= width, picture.Width)}.jpg"
+            $"{(desk is null ? Public : new DeskLinks(desk).Pictures)}/{picture.Id}-{picture.Widths.FirstOrDefault(it => it >= width, picture.Width)}.jpg"
         );
 
     /// <summary>Returns the HTML attribute <c>srcset</c> with the sizes up to a width, and at least one.</summary>

@@ -6,10 +6,8 @@ namespace NetworkBackend.Web.Desk.Account;
 /// <summary>What the desk says about the caller's own account.</summary>
 internal sealed class AccountMessages : IDeskMessages
 {
-    public ImmutableArray<DeskMessage> Done =>
-    [
-        new("passnokkel", "Passnøkkelen er lagret.", "Passnøkkelen er lagra.", "The passkey is saved."),
-    ];
+    public static DeskMessage PasskeySaved { get; } =
+        new("passnokkel", "Passnøkkelen er lagret.", "Passnøkkelen er lagra.", "The passkey is saved.");
 
     public ImmutableArray<DeskMessage> Refusals =>
     [

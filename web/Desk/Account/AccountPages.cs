@@ -6,6 +6,7 @@ using NetworkBackend.Persons;
 using NetworkBackend.Web.Desk.Colleagues;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.SignIn;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Account;
@@ -25,13 +26,10 @@ public sealed record AccountModel(
 /// <summary>The account page of a signed-in person.</summary>
 internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, Passkeys passkeys) : IDeskSection
 {
-    /// <summary>The button that saves the address, and mails the link that confirms it.</summary>
-    public const string ConfirmButton = "bekreft";
-
     private const int MostColleagues = 200;
 
     public static DeskMenuEntry Menu { get; } =
-        new(11, "/meg", at => at.Words.Me)
+        new(11, links => links.Account, at => at.Words.Me)
         {
             Help = words => words.HelpWithAccount,
             IsMore = true,
@@ -41,14 +39,14 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("accountPage", "GET", "/desk/{organisation}/meg", Role.Reader, Show),
-        new("askToMakePasskey", "POST", "/desk/{organisation}/meg/passnokkel/start", Role.Reader, AskForPasskey) { NeedsRecentSignIn = true },
-        new("addPasskey", "POST", "/desk/{organisation}/meg/passnokkel", Role.Reader, AddPasskey) { NeedsRecentSignIn = true },
-        new("chooseMail", "POST", "/desk/{organisation}/meg/epost", Role.Reader, ChooseMail)
+        new("accountPage", "GET", DeskLinks.Routes.Account, Role.Reader, Show),
+        new("askToMakePasskey", "POST", DeskLinks.Routes.Account.PasskeyChallenge, Role.Reader, AskForPasskey) { NeedsRecentSignIn = true },
+        new("addPasskey", "POST", DeskLinks.Routes.Account.Passkey, Role.Reader, AddPasskey) { NeedsRecentSignIn = true },
+        new("chooseMail", "POST", DeskLinks.Routes.Account.Mail, Role.Reader, ChooseMail)
         {
-            Buttons = [ConfirmButton],
+            Buttons = [AccountButtons.ConfirmAddress],
         },
-        new("signOutElsewhere", "POST", "/desk/{organisation}/meg", Role.Reader, SignOutElsewhere),
+        new("signOutElsewhere", "POST", DeskLinks.Routes.Account, Role.Reader, SignOutElsewhere),
     ];
 
     /// <summary>Suggests the e-mail address from the person's registration until they choose one.</summary>
@@ -78,13 +76,13 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
             request.At.Words.Language
         );
         var chosen = await grains.Attention.ChooseMail(request.By, request.Organisation, choice, cancellation);
-        if (chosen.Succeeded && request.Button == ConfirmButton)
+        if (chosen.Succeeded && request.Button == AccountButtons.ConfirmAddress)
         {
             return await ConfirmAddress(request, cancellation);
         }
 
         return chosen.Succeeded
-            ? DeskResponse.To($"{request.At.Home}/meg", "lagret")
+            ? DeskResponse.To(request.At.Links.Account, SharedMessages.Saved)
             : await Show(request.With(chosen.Refusal), cancellation);
     }
 
@@ -97,7 +95,7 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
             return await Show(request.With(sent.Refusal), cancellation);
         }
 
-        return DeskResponse.To($"{request.At.Home}/meg", "adresselenke-sendt");
+        return DeskResponse.To(request.At.Links.Account, SignInMessages.ConfirmationLinkSent);
     }
 
     /// <summary>Starts the registration of a passkey.</summary>
@@ -114,7 +112,7 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
     private async Task<DeskResponse> AddPasskey(DeskRequest request, CancellationToken cancellation) =>
         await passkeys.Keep(request, cancellation) is null
             ? await Show(request.With(request.At.Words.NoPasskey), cancellation)
-            : DeskResponse.To(SignInPages.Wanted(request) ?? $"{request.At.Home}/meg", "passnokkel");
+            : DeskResponse.To(SignInPages.Wanted(request) ?? request.At.Links.Account, AccountMessages.PasskeySaved);
 
     /// <summary>Revokes another session or a passkey, e.g. of a lost telephone.</summary>
     private async Task<DeskResponse> SignOutElsewhere(DeskRequest request, CancellationToken cancellation)
@@ -124,7 +122,7 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
             : null;
         return ended is { Succeeded: false, Refusal: var refusal }
             ? await Show(request.With(refusal), cancellation)
-            : DeskResponse.To($"{request.At.Home}/meg", "lagret");
+            : DeskResponse.To(request.At.Links.Account, SharedMessages.Saved);
     }
 
     /// <summary>

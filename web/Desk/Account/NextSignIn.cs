@@ -20,8 +20,8 @@ public sealed record NextSignIn(OwnSignInAddress Address, bool OffersPasskey, bo
         var hasPasskeyHere = passkeys.Any(it => it.Request.Label == DeviceNames.Of(request.Device));
 
         string? done = request.Query[DeskResponse.DoneParameter];
-        var isSharedDevice = done == "innlogget-delt";
-        var hasJustSignedIn = (done == "innlogget" || isSharedDevice) && !request.By.IsOldSession;
+        var isSharedDevice = done == SignInMessages.SignedInOnSharedDevice.Key;
+        var hasJustSignedIn = (done == SignInMessages.SignedIn.Key || isSharedDevice) && !request.By.IsOldSession;
         var lacksAddress = request.By.Person is not null && address.Usable is null;
         var showsCard = hasJustSignedIn && lacksAddress && !hasPasskeyHere;
         return new(

@@ -12,6 +12,7 @@ using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Desk.Versions;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -48,33 +49,33 @@ internal sealed class ActivityEditPages(
 {
     private static readonly ImmutableArray<string> buttons =
     [
-        ActivityForm.Publish,
-        ActivityForm.Cancel,
-        ActivityForm.Postpone,
-        ActivityForm.Resume,
-        PendingStep.OnlySave,
-        "apne",
-        "bekreft",
+        ActivityButtons.Publish,
+        ActivityButtons.Cancel,
+        ActivityButtons.Postpone,
+        ActivityButtons.Resume,
+        ActivityButtons.OnlySave,
+        ActivityButtons.Open,
+        ActivityButtons.Confirm,
     ];
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("newActivityPage", "GET", "/desk/{organisation}/aktiviteter/ny", Role.Editor, ShowNew),
-        new("proposeActivity", "POST", "/desk/{organisation}/aktiviteter/ny", Role.Editor, Save) { Buttons = buttons },
-        new("unclearPage", "GET", "/desk/{organisation}/aktiviteter/uklart", Role.Reader, ShowUnclear),
-        new("activityPage", "GET", "/desk/{organisation}/aktiviteter/{id}", Role.Reader, Show),
-        new("saveActivity", "POST", "/desk/{organisation}/aktiviteter/{id}", Role.Editor, Save) { Buttons = buttons },
-        new("moveActivity", "POST", "/desk/{organisation}/aktiviteter/{id}/trinn", Role.Editor, With(Find, Move))
-            { Publishes = ProceedingsPages.PublicWithReport, Buttons = ["apne", "bekreft", "holdt", "rapport", "likevel", "angre"] },
-        new("startAgain", "POST", "/desk/{organisation}/aktiviteter/{id}/igjen", Role.Editor, With(Find, StartAgain)),
-        new("changeDates", "POST", "/desk/{organisation}/aktiviteter/{id}/datoer", Role.Editor, With(Find, ChangeDates))
-            { Buttons = ["ny", "svar"] },
+        new("newActivityPage", "GET", DeskLinks.Routes.NewActivity, Role.Editor, ShowNew),
+        new("proposeActivity", "POST", DeskLinks.Routes.NewActivity, Role.Editor, Save) { Buttons = buttons },
+        new("unclearPage", "GET", DeskLinks.Routes.UnclearActivities, Role.Reader, ShowUnclear),
+        new("activityPage", "GET", ActivityLinks.Route, Role.Reader, Show),
+        new("saveActivity", "POST", ActivityLinks.Route, Role.Editor, Save) { Buttons = buttons },
+        new("moveActivity", "POST", ActivityLinks.Route.Step, Role.Editor, With(Find, Move))
+            { Publishes = ProceedingsPages.PublicWithReport, Buttons = ActivityButtons.Steps },
+        new("startAgain", "POST", ActivityLinks.Route.StartAgain, Role.Editor, With(Find, StartAgain)),
+        new("changeDates", "POST", ActivityLinks.Route.Dates, Role.Editor, With(Find, ChangeDates))
+            { Buttons = [ActivityButtons.ProposeDate, ActivityButtons.AnswerDates] },
 
         // Earlier releases had a page of its own for changes.
-        new("shapePage", "GET", "/desk/{organisation}/aktiviteter/{id}/endre", Role.Editor, With(Find, ToForm)),
-        new("changeShape", "POST", "/desk/{organisation}/aktiviteter/{id}/endre", Role.Editor, SayFormHasMoved)
-            { Buttons = ["gjor"] },
+        new("shapePage", "GET", ActivityLinks.Route.LegacyEdit, Role.Editor, With(Find, ToForm)),
+        new("changeShape", "POST", ActivityLinks.Route.LegacyEdit, Role.Editor, SayFormHasMoved)
+            { Buttons = [ActivityButtons.LegacyApply] },
     ];
 
     private DeskHandler Show =>
@@ -113,8 +114,8 @@ internal sealed class ActivityEditPages(
             return null;
         }
 
-        var id = activity?.Id.Value ?? "ny";
-        var typed = await UnsavedForms.WithText(request, $"{request.At.Home}/aktiviteter/{id}#aktivitet-{id}");
+        var id = activity?.Id.Value ?? DeskLinks.New;
+        var typed = await UnsavedForms.WithText(request, $"{request.At.Links.Activity(new(id))}#aktivitet-{id}");
         var days = activity is null ? [] : (await grains.AgendaQueries.OfActivity(activity.Id, cancellation)).OrEmpty();
         var picture = await PictureUploads.Fields(request.At, activity?.Profile.Picture, cancellation);
         var form = ActivityForm.Of(typed, activity, networks).AddEach(picture);
@@ -128,18 +129,21 @@ internal sealed class ActivityEditPages(
     }
 
     private static Task<DeskResponse> ToForm(DeskRequest request, ActivityView activity, CancellationToken _) =>
-        Task.FromResult(DeskResponse.To($"{request.At.Home}/aktiviteter/{activity.Id}?rett=ja"));
+        Task.FromResult(DeskResponse.To(request.At.Links.Activity(activity.Id).Edit));
 
     private Task<DeskResponse> SayFormHasMoved(DeskRequest request, CancellationToken cancellation) =>
         Show(request.With(request.At.Words.FormHasMoved), cancellation);
 
     private static ActivityStep StepIn(DeskRequest request) =>
-        request.Button == "apne" ? ActivityStep.Open : ActivityStep.Confirm;
+        request.Button == ActivityButtons.Open ? ActivityStep.Open : ActivityStep.Confirm;
 
     /// <summary>Confirms the activity, opens registration, overrules a closing, records that it was held, or publishes its report.</summary>
     private async Task<DeskResponse> Move(DeskRequest request, ActivityView activity, CancellationToken cancellation)
     {
-        if (request.Button == "likevel" && await AskAboutHost(request, activity.Id, cancellation) is { } question)
+        if (
+            request.Button == ActivityButtons.GoAhead
+            && await AskAboutHost(request, activity.Id, cancellation) is { } question
+        )
         {
             return question;
         }
@@ -147,15 +151,21 @@ internal sealed class ActivityEditPages(
         var grain = grains.Activity(activity.Id);
         var moved = request.Button switch
         {
-            "holdt" => await grain.HoldAndAsk(request.Command(), basedOn: null, counted: null, cancellation),
-            "likevel" or "angre" when HoursForm.Day(request.Line("dag")) is { } day => await grain.GoOn(
+            ActivityButtons.MarkHeld => await grain.HoldAndAsk(
                 request.Command(),
-                day,
-                goesOn: request.Button == "likevel",
+                basedOn: null,
+                counted: null,
                 cancellation
             ),
-            "rapport" => await grain.Report(request.Command(), null, cancellation),
-            "apne" or "bekreft" => await grain.Change(
+            ActivityButtons.GoAhead or ActivityButtons.Undo when HoursForm.Day(request.Line("dag")) is { } day =>
+                await grain.GoOn(
+                    request.Command(),
+                    day,
+                    goesOn: request.Button == ActivityButtons.GoAhead,
+                    cancellation
+                ),
+            ActivityButtons.PublishReport => await grain.Report(request.Command(), null, cancellation),
+            ActivityButtons.Open or ActivityButtons.Confirm => await grain.Change(
                 request.Command(),
                 null,
                 ActivityChange.None with
@@ -168,7 +178,7 @@ internal sealed class ActivityEditPages(
         };
         await grains.Mailer.LookNow(cancellation);
         return moved.Succeeded
-            ? DeskResponse.To($"{request.At.Home}/aktiviteter/{activity.Id}", "lagret")
+            ? DeskResponse.To(request.At.Links.Activity(activity.Id), SharedMessages.Saved)
             : await Show(request.With(moved.Refusal), cancellation);
     }
 
@@ -176,7 +186,7 @@ internal sealed class ActivityEditPages(
     {
         var days = (await grains.AgendaQueries.OfActivity(id, cancellation)).OrEmpty();
         var house = days.LastOrDefault()?.Place.House;
-        return await HostQuestion.Ask(renderer, request, house, $"{request.At.Home}/aktiviteter/{id}");
+        return await HostQuestion.Ask(renderer, request, house, request.At.Links.Activity(id));
     }
 
     private Task<DeskResponse> StartAgain(DeskRequest request, ActivityView activity, CancellationToken cancellation) =>
@@ -211,7 +221,7 @@ internal sealed class ActivityEditPages(
                 cancellation
             );
         return changed.Succeeded
-            ? DeskResponse.To($"{request.At.Home}/aktiviteter/{activity.Id}", "lagret")
+            ? DeskResponse.To(request.At.Links.Activity(activity.Id), SharedMessages.Saved)
             : await Show(request.With(changed.Refusal), cancellation);
     }
 

@@ -24,12 +24,6 @@ internal static class ActivityForm
     public const string Everybody = "alle",
         WithLink = "lenke";
 
-    /// <summary>The values of the buttons.</summary>
-    public const string Publish = "publiser",
-        Cancel = "avlys",
-        Postpone = "utsett",
-        Resume = "gjenoppta";
-
     /// <param name="request">The request, with what is typed and not saved.</param>
     /// <param name="activity">The stored activity; null for a new one.</param>
     /// <param name="networks">The networks that the form offers.</param>
@@ -67,7 +61,8 @@ internal static class ActivityForm
     }
 
     /// <summary>Pages and scripts of earlier releases have two buttons, with and without sign-up.</summary>
-    public static bool Publishes(DeskRequest request) => request.Button is Publish or "apne" or "bekreft";
+    public static bool Publishes(DeskRequest request) =>
+        request.Button is ActivityButtons.Publish or ActivityButtons.Open or ActivityButtons.Confirm;
 
     private static void AddWhere(Form<ActivityProfile> form, DeskRequest request, ActivityView? activity)
     {

@@ -6,44 +6,55 @@ namespace NetworkBackend.Web.Desk.Activities;
 /// <summary>What the desk says about activities, their minutes and evaluations.</summary>
 internal sealed class ActivityMessages : IDeskMessages
 {
-    public ImmutableArray<DeskMessage> Done =>
-    [
-        new("aktivitet-publisert", "Aktiviteten er publisert.", "Aktiviteten er publisert.", "The activity is published."),
-        new("aktivitet-avlyst", "Avlyst.", "Avlyst.", "Cancelled."),
-        new("aktivitet-utsatt", "Utsatt, uten ny dato.", "Utsett, utan ny dato.", "Postponed, with no new date."),
-        new("aktivitet-flyttet", "Flyttet til ny tid.", "Flytta til ny tid.", "Moved to the new time."),
-        new("dag-avlyst", "Én dag er avlyst.", "Éin dag er avlyst.", "One day is cancelled."),
-        new(
-            "aktivitet-gjenopptatt",
-            "Den blir noe av likevel.",
-            "Han blir noko av likevel.",
-            "It takes place after all."),
-        new(
-            "ikke-arrangor",
-            "Dere har svart nei, og står ikke som arrangør.",
-            "De har svart nei, og står ikkje som arrangør.",
-            "You have said no, and are not shown as an organiser."),
-        new(
-            "ikke-vert",
-            "Dere står ikke som arrangør, og vi ber folk ringe først. Kan de låne huset likevel, sier dere ja her.",
-            "De står ikkje som arrangør, og vi ber folk ringje først. Kan dei låne huset likevel, seier de ja her.",
-            "You are not an organiser, and we ask people to ring first. To lend your centre anyway, agree here."),
-        new(
-            "ny-av-denne",
-            "Her er den nye. Se over teksten, og publiser den når den er klar.",
-            "Her er den nye. Sjå over teksten, og publiser han når han er klar.",
-            "Here is the new one. Check the text, and publish it when it is ready."),
-        new(
-            "lenke-byttet",
-            "Lagret. Den gamle lenken til personen virker ikke mer. Får ikke personen e-post herfra, så gi hen en ny.",
-            "Lagra. Den gamle lenka til personen verkar ikkje meir. Får ikkje personen e-post herifrå, så gi hen ei ny.",
-            "Saved. The person’s old link no longer works. If they get no e-mail from here, give them a new one."),
-        new(
-            "beskjed-sendt",
-            "Beskjeden er på vei til alle med e-post.",
-            "Beskjeden er på veg til alle med e-post.",
-            "The message is on its way to everyone with an e-mail address."),
-    ];
+    public static DeskMessage Published { get; } =
+        new("aktivitet-publisert", "Aktiviteten er publisert.", "Aktiviteten er publisert.", "The activity is published.");
+
+    public static DeskMessage Cancelled { get; } = new("aktivitet-avlyst", "Avlyst.", "Avlyst.", "Cancelled.");
+
+    public static DeskMessage Postponed { get; } =
+        new("aktivitet-utsatt", "Utsatt, uten ny dato.", "Utsett, utan ny dato.", "Postponed, with no new date.");
+
+    public static DeskMessage Rescheduled { get; } =
+        new("aktivitet-flyttet", "Flyttet til ny tid.", "Flytta til ny tid.", "Moved to the new time.");
+
+    public static DeskMessage DayCancelled { get; } =
+        new("dag-avlyst", "Én dag er avlyst.", "Éin dag er avlyst.", "One day is cancelled.");
+
+    public static DeskMessage Resumed { get; } = new(
+        "aktivitet-gjenopptatt",
+        "Den blir noe av likevel.",
+        "Han blir noko av likevel.",
+        "It takes place after all.");
+
+    public static DeskMessage Declined { get; } = new(
+        "ikke-arrangor",
+        "Dere har svart nei, og står ikke som arrangør.",
+        "De har svart nei, og står ikkje som arrangør.",
+        "You have said no, and are not shown as an organiser.");
+
+    public static DeskMessage DeclinedAsHost { get; } = new(
+        "ikke-vert",
+        "Dere står ikke som arrangør, og vi ber folk ringe først. Kan de låne huset likevel, sier dere ja her.",
+        "De står ikkje som arrangør, og vi ber folk ringje først. Kan dei låne huset likevel, seier de ja her.",
+        "You are not an organiser, and we ask people to ring first. To lend your centre anyway, agree here.");
+
+    public static DeskMessage Copied { get; } = new(
+        "ny-av-denne",
+        "Her er den nye. Se over teksten, og publiser den når den er klar.",
+        "Her er den nye. Sjå over teksten, og publiser han når han er klar.",
+        "Here is the new one. Check the text, and publish it when it is ready.");
+
+    public static DeskMessage LinkReplaced { get; } = new(
+        "lenke-byttet",
+        "Lagret. Den gamle lenken til personen virker ikke mer. Får ikke personen e-post herfra, så gi hen en ny.",
+        "Lagra. Den gamle lenka til personen verkar ikkje meir. Får ikkje personen e-post herifrå, så gi hen ei ny.",
+        "Saved. The person’s old link no longer works. If they get no e-mail from here, give them a new one.");
+
+    public static DeskMessage MessageSent { get; } = new(
+        "beskjed-sendt",
+        "Beskjeden er på vei til alle med e-post.",
+        "Beskjeden er på veg til alle med e-post.",
+        "The message is on its way to everyone with an e-mail address.");
 
     public ImmutableArray<DeskMessage> Tasks =>
     [

@@ -1,6 +1,7 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Offerings;
+using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.Words;
@@ -25,7 +26,7 @@ internal sealed class ActivityMistakes(TypedActivity typed)
 
     private DeskWords Words => Request.At.Words;
 
-    private bool Publishes => typed.IsDraft && Request.Button == ActivityForm.Publish;
+    private bool Publishes => typed.IsDraft && Request.Button == ActivityButtons.Publish;
 
     private bool DropsSignUpInUse =>
         Changes("adgang")
@@ -86,7 +87,7 @@ internal sealed class ActivityMistakes(TypedActivity typed)
             { Course: { } course } => course.Mistake,
             { Start: null } or { End: null } when Publishes && typed.Stored?.Period is null => Words.SayWhen,
             { End: null, HasOtherEnd: true, HasOtherStart: false, IsAnnounced: true } => Words.SayWhen,
-            { Start: null, HasOtherStart: true, IsAnnounced: true } when Request.Button is "" or "lagre" =>
+            { Start: null, HasOtherStart: true, IsAnnounced: true } when Request.Button is "" or DeskButtons.Save =>
                 Words.SayWhen,
             _ => null,
         };

@@ -28,7 +28,7 @@ internal sealed class ActivityVersions(IGrainFactory grains) : IWrittenTogether
         }
 
         var form = ActivityForm.Of(request, activity);
-        return new(activity.Profile.Title, $"{request.At.Home}/aktiviteter/{id}", last.Number)
+        return new(activity.Profile.Title, request.At.Links.Activity(id), last.Number)
         {
             Expected = activity.Revision,
             IsOpen = activity.State is not (ActivityState.Held or ActivityState.Reported),

@@ -40,7 +40,7 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
         }
 
         var hasDays = typed.Schedule.IsCourse && !IsHalted(activity);
-        var lacksDay = hasDays && request.Button == ActivityForm.Cancel && !request.Has(ScheduleFields.Cancelled);
+        var lacksDay = hasDays && request.Button == ActivityButtons.Cancel && !request.Has(ScheduleFields.Cancelled);
         if (lacksDay && request.At.Conflicts.IsEmpty)
         {
             return await renderer.Desk<CancelledDayPage>(ChangeQuestion.ContextOf(request), model);
@@ -69,7 +69,7 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
         if (ChangeQuestion.IsDue(request) || (resumes && isOutdated))
         {
             var preview = await grain.PreviewSave(request.By, change, shape, cancellation);
-            var halts = request.Button is ActivityForm.Cancel or ActivityForm.Postpone;
+            var halts = request.Button is ActivityButtons.Cancel or ActivityButtons.Postpone;
             if (halts || resumes || preview.Value is { Affected.IsEmpty: false })
             {
                 return await preview.Then(Ask);
@@ -112,6 +112,6 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
 
         // The list asks an old session to sign in again, which would hide the result.
         var showsList = followUps.Any(it => it.Kind == FollowUpKind.Change) && !request.By.IsOldSession;
-        return SaveResult.Redirect(request, saved, told, showsList ? "/folk" : "");
+        return SaveResult.Redirect(request, saved, told, showsList);
     }
 }

@@ -8,6 +8,7 @@ using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.Versions;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -111,17 +112,17 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("doorPage", "GET", "/desk/{organisation}/aktiviteter/{id}/folk", Role.Editor, Show) { NeedsRecentSignIn = true },
-        new("attendanceSheet", "GET", "/desk/{organisation}/aktiviteter/{id}/deltakere.csv", Role.Editor, Sheet) { NeedsRecentSignIn = true },
-        new("participantCertificate", "GET", "/desk/{organisation}/aktiviteter/{id}/folk/{hvem}/kursbevis.docx", Role.Editor, Certify)
+        new("doorPage", "GET", ActivityLinks.Route.Attendance, Role.Editor, Show) { NeedsRecentSignIn = true },
+        new("attendanceSheet", "GET", ActivityLinks.Route.AttendanceSheet, Role.Editor, Sheet) { NeedsRecentSignIn = true },
+        new("participantCertificate", "GET", ActivityLinks.Route.Certificate(new("{hvem}")), Role.Editor, Certify)
             { NeedsRecentSignIn = true },
-        new("changeDoorList", "POST", "/desk/{organisation}/aktiviteter/{id}/folk", Role.Editor, With<ActivityId>(Change))
+        new("changeDoorList", "POST", ActivityLinks.Route.Attendance, Role.Editor, With<ActivityId>(Change))
         {
             NeedsRecentSignIn = true,
             HasPersonalData = true,
-            Buttons = ["privat", "ny-lenke", "rett", "ny", "beskjed", "lenke", "trekk", "ja", "angre", "behold", "her", "slett", "fjern", "kontaktet"],
+            Buttons = AttendanceButtons.All,
         },
-        new("allCertificates", "GET", "/desk/{organisation}/aktiviteter/{id}/kursbevis", Role.Editor, With<ActivityId>(CertifyAll))
+        new("allCertificates", "GET", ActivityLinks.Route.Certificates, Role.Editor, With<ActivityId>(CertifyAll))
             { NeedsRecentSignIn = true },
     ];
 
@@ -139,13 +140,13 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             || (await grains.Activity(id).Get(request.By, cancellation)).Value is not { } activity
         )
         {
-            return DeskResponse.To($"{request.At.Home}/aktiviteter");
+            return DeskResponse.To(request.At.Links.Activities);
         }
 
         var all = await grains.Activity(id).AllRegistrations(request.By, cancellation);
         if (!all.Succeeded)
         {
-            return DeskResponse.To($"{request.At.Home}/aktiviteter/{id}");
+            return DeskResponse.To(request.At.Links.Activity(id));
         }
 
         AttendanceListModel door = new(
@@ -198,7 +199,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
                 ],
                 MediaType = CsvFile.MediaType,
             }
-            : DeskResponse.To($"{request.At.Home}/aktiviteter");
+            : DeskResponse.To(request.At.Links.Activities);
 
     /// <summary>A participant's certificate, for those who have no private link.</summary>
     private async Task<DeskResponse> Certify(DeskRequest request, CancellationToken cancellation) =>
@@ -207,7 +208,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         && (await grains.Activity(id).Certificate(request.By, who, ActivityFileFormat.Docx, cancellation)).Value
             is { } file
             ? DeskResponse.Word(file.Content)
-            : DeskResponse.To($"{request.At.Home}/aktiviteter");
+            : DeskResponse.To(request.At.Links.Activities);
 
     /// <summary>All certificates as one page to print, each on a sheet of its own.</summary>
     private async Task<DeskResponse> CertifyAll(DeskRequest request, ActivityId id, CancellationToken cancellation)
@@ -222,7 +223,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             sheets.AddRange(file.Succeeded ? [file.Value.Content] : []);
         }
 
-        var list = $"{request.At.Home}/aktiviteter/{id}/folk";
+        var list = request.At.Links.Activity(id).Attendance;
         return sheets.Count == 0 ? DeskResponse.To(list) : DeskResponse.ToPrint(sheets, list, request.At.Words);
     }
 
@@ -230,7 +231,10 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
     {
         var activity = grains.Activity(id);
         var button = ButtonIn(request);
-        if (button is "privat" or "ny-lenke" && RegistrationId.TryFrom(request.Text("hvem"), out var whose))
+        if (
+            button is AttendanceButtons.ShowLink or AttendanceButtons.ReplaceLink
+            && RegistrationId.TryFrom(request.Text("hvem"), out var whose)
+        )
         {
             return await ShowLink(request, activity, whose, cancellation);
         }
@@ -238,7 +242,8 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         if (
             button switch
             {
-                "ny" => request.Registrant().Email is not null && request.HasImpossibleEmail("kontakt"),
+                AttendanceButtons.Add => request.Registrant().Email is not null
+                    && request.HasImpossibleEmail("kontakt"),
                 _ => request.HasImpossibleEmail("epost"),
             }
         )
@@ -246,7 +251,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             return await Show(request.With(request.At.Words.WriteWholeAddress), cancellation);
         }
 
-        if (button == "rett" && RegistrationId.TryFrom(request.Text("hvem"), out var corrected))
+        if (button == AttendanceButtons.Correct && RegistrationId.TryFrom(request.Text("hvem"), out var corrected))
         {
             return await Correct(request, id, corrected, cancellation);
         }
@@ -254,7 +259,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         var day = HoursForm.Day(request.Query["dag"].ToString());
         var refusal = button switch
         {
-            "ny" => (
+            AttendanceButtons.Add => (
                 await activity.Admit(
                     request.Command(),
                     request.Organisation,
@@ -264,12 +269,14 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
                     cancellation
                 )
             ).Refusal,
-            "beskjed" => await Tell(request, activity, cancellation),
-            "lenke" => (await activity.MakeDoorLink(request.Command(), cancellation)).Refusal,
-            "trekk" => await activity.WithdrawDoorLink(request.Command(), cancellation),
+            AttendanceButtons.SendMessage => await Tell(request, activity, cancellation),
+            AttendanceButtons.MakeDoorLink => (await activity.MakeDoorLink(request.Command(), cancellation)).Refusal,
+            AttendanceButtons.WithdrawDoorLink => await activity.WithdrawDoorLink(request.Command(), cancellation),
             _ when !RegistrationId.TryFrom(request.Text("hvem"), out _) => request.At.Words.UnknownButton,
-            "ja" => (await activity.AcceptOffer(request.Command(), new(request.Text("hvem")), cancellation)).Refusal,
-            "angre" => (
+            AttendanceButtons.AcceptOffer => (
+                await activity.AcceptOffer(request.Command(), new(request.Text("hvem")), cancellation)
+            ).Refusal,
+            AttendanceButtons.UndoTick => (
                 day is { } one
                     ? await activity.TakeBackAttendanceOn(
                         request.Command(),
@@ -279,7 +286,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
                     )
                     : await activity.TakeBackAttendance(request.Command(), new(request.Text("hvem")), cancellation)
             ).Refusal,
-            "behold" => (
+            AttendanceButtons.KeepSeat => (
                 await activity.Choose(
                     request.Command(),
                     new(request.Text("hvem")),
@@ -287,27 +294,36 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
                     cancellation
                 )
             ).Refusal,
-            "her" => (await Tick(activity, request.Command(), new(request.Text("hvem")), day, cancellation)).Refusal,
-            "slett" => (await activity.EraseEntry(request.Command(), new(request.Text("hvem")), cancellation)).Refusal,
-            "kontaktet" => await activity.CompleteFollowUp(
+            AttendanceButtons.TickOff => (
+                await Tick(activity, request.Command(), new(request.Text("hvem")), day, cancellation)
+            ).Refusal,
+            AttendanceButtons.Erase => (
+                await activity.EraseEntry(request.Command(), new(request.Text("hvem")), cancellation)
+            ).Refusal,
+            AttendanceButtons.CompleteFollowUp => await activity.CompleteFollowUp(
                 request.Command(),
                 new(new(request.Text("hvem")), request.Choice("om", FollowUpKind.Change)),
                 request.Number("sett") ?? 0,
                 cancellation
             ),
-            "fjern" => (await activity.Cancel(request.Command(), new(request.Text("hvem")), cancellation)).Refusal,
+            AttendanceButtons.Remove => (
+                await activity.Cancel(request.Command(), new(request.Text("hvem")), cancellation)
+            ).Refusal,
             _ => request.At.Words.UnknownButton,
         };
-        var place = button is "lenke" or "trekk" ? "#dor" : "";
+        var place = button is AttendanceButtons.MakeDoorLink or AttendanceButtons.WithdrawDoorLink ? "#dor" : "";
         return refusal is null
             ? DeskResponse.To(
-                $"{request.At.Home}/aktiviteter/{id}/folk{QueryOf(day)}{place}",
+                $"{request.At.Links.Activity(id).Attendance}{QueryOf(day)}{place}",
                 button switch
                 {
-                    "her" or "angre" or "lenke" or "trekk" => null,
-                    "slett" => "slettet",
-                    "beskjed" => "beskjed-sendt",
-                    _ => "lagret",
+                    AttendanceButtons.TickOff
+                    or AttendanceButtons.UndoTick
+                    or AttendanceButtons.MakeDoorLink
+                    or AttendanceButtons.WithdrawDoorLink => null,
+                    AttendanceButtons.Erase => SharedMessages.Deleted,
+                    AttendanceButtons.SendMessage => ActivityMessages.MessageSent,
+                    _ => SharedMessages.Saved,
                 }
             )
             : await Show(request.With(refusal), cancellation);
@@ -317,7 +333,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
     private static string ButtonIn(DeskRequest request) =>
         request.Button switch
         {
-            "" when request.Has("navn") => request.Has("hvem") ? "rett" : "ny",
+            "" when request.Has("navn") => request.Has("hvem") ? AttendanceButtons.Correct : AttendanceButtons.Add,
             var button => button,
         };
 
@@ -329,7 +345,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
     )
     {
         var code =
-            request.Button == "privat"
+            request.Button == AttendanceButtons.ShowLink
                 ? await activity.ShowPrivateLink(request.Command(), whose, cancellation)
                 : (await activity.ReplacePrivateLink(request.Command(), whose, cancellation)).Select(it =>
                     it.PrivateCode!
@@ -390,7 +406,11 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         }
 
         await grains.Mailer.LookNow(cancellation);
-        var list = $"{request.At.Home}/aktiviteter/{id}/folk{QueryOf(HoursForm.Day(request.Query["dag"].ToString()))}";
-        return DeskResponse.To(list, corrected.Value!.PrivateCode is null ? "lagret" : "lenke-byttet");
+        var list =
+            $"{request.At.Links.Activity(id).Attendance}{QueryOf(HoursForm.Day(request.Query["dag"].ToString()))}";
+        return DeskResponse.To(
+            list,
+            corrected.Value!.PrivateCode is null ? SharedMessages.Saved : ActivityMessages.LinkReplaced
+        );
     }
 }

@@ -24,8 +24,11 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
 {
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("volunteersPage", "GET", "/dor/{id}/{kode}", Role.None, Show),
-            new("tickOff", "POST", "/dor/{id}/{kode}", Role.None, TickOff) { Buttons = ["apne", "her", "angre"] },
+            new("volunteersPage", "GET", ActivityPaths.Door(new("{id}"), "{kode}"), Role.None, Show),
+            new("tickOff", "POST", ActivityPaths.Door(new("{id}"), "{kode}"), Role.None, TickOff)
+            {
+                Buttons = DoorButtons.All,
+            },
         ];
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
@@ -45,17 +48,23 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
     {
         var button = request.Button;
         if (
-            button == "apne"
+            button == DoorButtons.Open
             || request.Id<ActivityId>() is not { } id
             || !RegistrationId.TryFrom(request.Text("hvem"), out var who)
         )
         {
-            return DeskResponse.To(request.At.Public(request.Path)) with { OpensPage = button == "apne" };
+            return DeskResponse.To(request.At.Public(request.Path)) with { OpensPage = button == DoorButtons.Open };
         }
 
         var refusal = await grains
             .Activity(id)
-            .TickOff(request.Command(), request.Values["kode"], who, isHere: button != "angre", cancellation);
+            .TickOff(
+                request.Command(),
+                request.Values["kode"],
+                who,
+                isHere: button != DoorButtons.UndoTick,
+                cancellation
+            );
         if (refusal is null)
         {
             return DeskResponse.To($"{request.At.Public(request.Path)}#{who}");

@@ -2,8 +2,10 @@ using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Evaluations;
+using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Updates;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities;
@@ -38,28 +40,31 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("slipsPage", "GET", "/desk/{organisation}/aktiviteter/{id}/lapper", Role.Editor, Show),
-            new("changeEvaluation", "POST", "/desk/{organisation}/aktiviteter/{id}/lapper", Role.Editor, Change)
+            new("slipsPage", "GET", ActivityLinks.Route.Evaluation, Role.Editor, Show),
+            new("changeEvaluation", "POST", ActivityLinks.Route.Evaluation, Role.Editor, Change)
             {
-                Buttons = ["lapper", "lukk", "slett"],
+                Buttons = [EvaluationButtons.MakeSlips, EvaluationButtons.Close, DeskButtons.Erase],
                 HasPersonalData = true,
             },
-            new("reportFile", "GET", "/desk/{organisation}/aktiviteter/{id}/rapport.docx", Role.Reader, Report),
-            new("evaluationPage", "GET", "/evaluering/{id}", Role.None, Ask),
-            new("answerEvaluation", "POST", "/evaluering/{id}", Role.None, Answer) { HasPersonalData = true },
+            new("reportFile", "GET", ActivityLinks.Route.Report, Role.Reader, Report),
+            new("evaluationPage", "GET", ActivityPaths.EvaluationForm(new("{id}")), Role.None, Ask),
+            new("answerEvaluation", "POST", ActivityPaths.EvaluationForm(new("{id}")), Role.None, Answer)
+            {
+                HasPersonalData = true,
+            },
         ];
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
         await Find(request, request.By, cancellation) is { } activity
             ? await Page(request, activity, [], cancellation)
-            : DeskResponse.To($"{request.At.Home}/aktiviteter");
+            : DeskResponse.To(request.At.Links.Activities);
 
     /// <summary>Creates slips to hand out, closes the evaluation and shows its results, or erases an answer or words of it.</summary>
     private async Task<DeskResponse> Change(DeskRequest request, CancellationToken cancellation)
     {
         if (await Find(request, request.By, cancellation) is not { } activity)
         {
-            return DeskResponse.To($"{request.At.Home}/aktiviteter");
+            return DeskResponse.To(request.At.Links.Activities);
         }
 
         var evaluation = grains.Evaluation(activity.Id);
@@ -76,14 +81,14 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
                 cancellation
             );
             return shortened.Succeeded
-                ? DeskResponse.To(request.Path, "lagret")
+                ? DeskResponse.To(request.Path, SharedMessages.Saved)
                 : await Page(request.With(shortened.Refusal), activity, [], cancellation);
         }
 
-        if (request.Button is "lukk" or "slett")
+        if (request.Button is EvaluationButtons.Close or DeskButtons.Erase)
         {
             var refusal =
-                request.Button == "lukk"
+                request.Button == EvaluationButtons.Close
                     ? (await evaluation.Close(request.Command(), cancellation)).Refusal
                     : (
                         await evaluation.Redact(
@@ -93,7 +98,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
                             cancellation
                         )
                     ).Refusal;
-            var done = request.Button == "slett" ? "slettet" : null;
+            var done = request.Button == DeskButtons.Erase ? SharedMessages.Deleted : null;
             return refusal is null
                 ? DeskResponse.To(request.Path, done)
                 : await Page(request.With(refusal), activity, [], cancellation);
@@ -112,7 +117,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
                     [
                         .. codes.Value.Select(code => new EvaluationSlip(
                             code,
-                            QrCodes.Of($"{request.At.Site.Host}{DeskLinks.Evaluation}/{activity.Id}?kode={code}")
+                            QrCodes.Of($"{request.At.Site.Host}{ActivityPaths.EvaluationForm(activity.Id)}?kode={code}")
                         )),
                     ],
                     cancellation
@@ -176,7 +181,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
         request.Id<ActivityId>() is { } id
         && (await grains.Proceedings(id).Report(request.By, ActivityFileFormat.Docx, cancellation)).Value is { } file
             ? DeskResponse.Word(file.Content)
-            : DeskResponse.To($"{request.At.Home}/aktiviteter");
+            : DeskResponse.To(request.At.Links.Activities);
 
     private async Task<ActivityView?> Find(DeskRequest request, Caller by, CancellationToken cancellation) =>
         request.Id<ActivityId>() is { } id ? (await grains.Activity(id).Get(by, cancellation)).Value : null;

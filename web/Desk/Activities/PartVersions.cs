@@ -28,11 +28,7 @@ internal sealed class PartVersions(IGrainFactory grains) : IWrittenTogether
         }
 
         var texts = grains.Proceedings(id);
-        return new(
-            now.Title,
-            $"{request.At.Home}/aktiviteter/{id}/referat/{ProceedingsPages.NameOf(part)}",
-            now.Version
-        )
+        return new(now.Title, request.At.Links.Activity(id).Notes(ProceedingsPages.NameOf(part)), now.Version)
         {
             IsPublic = standing.IsReported,
             Before = async (before, limit) =>

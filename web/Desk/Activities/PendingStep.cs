@@ -1,3 +1,4 @@
+using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 
@@ -13,21 +14,18 @@ internal static class PendingStep
     public const string Name = "pabegynt",
         DraftReason = "grunn-utkast";
 
-    /// <summary>The button that gives it up.</summary>
-    public const string OnlySave = "bare-lagre";
-
     /// <summary>The request as staff mean it.</summary>
     public static DeskRequest Continue(DeskRequest request)
     {
-        if (request.Button == OnlySave)
+        if (request.Button == ActivityButtons.OnlySave)
         {
-            return request.WithFields(("knapp", "lagre"), (Name, default), (DraftReason, default));
+            return request.WithFields(("knapp", DeskButtons.Save), (Name, default), (DraftReason, default));
         }
 
         // Enter in a field presses the button that saves.
         var step = request.Text(Name);
-        var isPending = step is ActivityForm.Cancel or ActivityForm.Postpone or ActivityForm.Resume;
-        if (isPending && request.Button is "" or "lagre")
+        var isPending = step is ActivityButtons.Cancel or ActivityButtons.Postpone or ActivityButtons.Resume;
+        if (isPending && request.Button is "" or DeskButtons.Save)
         {
             return request.WithFields(("knapp", step));
         }

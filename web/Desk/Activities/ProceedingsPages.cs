@@ -8,7 +8,9 @@ using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
+using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Versions;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities;
@@ -34,9 +36,9 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("minutesPage", "GET", "/desk/{organisation}/aktiviteter/{id}/referat", Role.Reader, Show),
-        new("notesPage", "GET", "/desk/{organisation}/aktiviteter/{id}/referat/{del}", Role.Reader, Show),
-        new("saveNotes", "POST", "/desk/{organisation}/aktiviteter/{id}/referat/{del}", Role.Editor, Save) { Buttons = ["sak"] },
+        new("minutesPage", "GET", ActivityLinks.Route.Minutes, Role.Reader, Show),
+        new("notesPage", "GET", ActivityLinks.Route.Notes("{del}"), Role.Reader, Show),
+        new("saveNotes", "POST", ActivityLinks.Route.Notes("{del}"), Role.Editor, Save) { Buttons = [ActivityButtons.DraftUpdate] },
     ];
 
     private DeskHandler Show => renderer.Shows<TextsPage, ActivityTexts>(Load);
@@ -68,7 +70,7 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
     /// <summary>The minutes and the group work, which are stored, and become public with the activity's report.</summary>
     public static async Task<PublicForm?> PublicWithReport(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Button != "rapport" || request.Id<ActivityId>() is not { } id)
+        if (request.Button != ActivityButtons.PublishReport || request.Id<ActivityId>() is not { } id)
         {
             return null;
         }
@@ -85,7 +87,7 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
             .Select(part => new PublicText(
                 $"{part.Part.Title}\n\n{part.Text}",
                 part.Part.Title,
-                $"{request.At.Home}/aktiviteter/{id}/referat/{NameOf(part.Part.Id)}"
+                request.At.Links.Activity(id).Notes(NameOf(part.Part.Id))
             ));
         return new([.. texts], Before: []);
     }
@@ -133,12 +135,12 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
         var request = edit.Request;
         var activity = found.Activity.Id;
         var text = found.Form.Bind(request) with { ErasesEarlier = request.ErasesEarlier };
-        if (request.Button != "sak")
+        if (request.Button != ActivityButtons.DraftUpdate)
         {
             var saved = await grains
                 .Proceedings(activity)
                 .Write(request.Command(), found.Part, (int)edit.Expected, text, cancellation);
-            return saved.Select(_ => DeskResponse.To(request.Path, "lagret"));
+            return saved.Select(_ => DeskResponse.To(request.Path, SharedMessages.Saved));
         }
 
         var drafted = await grains
@@ -150,6 +152,6 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
                 text,
                 cancellation
             );
-        return drafted.Select(it => DeskResponse.To($"{request.At.Home}/saker/{it.Id}", "lagret"));
+        return drafted.Select(it => DeskResponse.To(request.At.Links.Update(it.Id), SharedMessages.Saved));
     }
 }

@@ -28,7 +28,7 @@ internal static class ProceedingsWords
             "Do not write who said something about their health or their life."];
         public string NewQuestion => words["Nytt spørsmål", "Nytt spørsmål", "New question"];
         public string NewTable => words["Nytt bord", "Nytt bord", "New table"];
-        public string MakeItemOfIt => words[
+        public string MakeUpdateOfIt => words[
             "Lag en sak av teksten", "Lag ei sak av teksten", "Make an update from the text"];
         public string GroupWorkFollows => words[
             "Saken blir et utkast med referatet og gruppearbeidet. Blir det for langt, får den bare referatet.",

@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Http;
 using NetworkBackend.Activities;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Activities;
 
@@ -15,12 +16,12 @@ internal static class SaveResult
     /// <param name="request">The form that was saved.</param>
     /// <param name="saved">The grain's answer.</param>
     /// <param name="told">The participants in that answer; null for none.</param>
-    /// <param name="page">The page below the activity's address to go to.</param>
+    /// <param name="showsList">True to go to the list of participants instead of the activity's page.</param>
     public static DeskResponse Redirect(
         DeskRequest request,
         ActivityView saved,
         AffectedPeople? told = null,
-        string page = ""
+        bool showsList = false
     )
     {
         var query = QueryString.Empty;
@@ -34,7 +35,9 @@ internal static class SaveResult
             query = query.Add(Erased, "ja");
         }
 
-        return DeskResponse.To($"{request.At.Home}/aktiviteter/{saved.Id}{page}{query}", KeyOf(request, saved));
+        var activity = request.At.Links.Activity(saved.Id);
+        var page = showsList ? activity.Attendance : activity.Path;
+        return DeskResponse.To($"{page}{query}", MessageOf(request, saved));
     }
 
     /// <summary>Completes the success message of the page that <see cref="Redirect"/> leads to.</summary>
@@ -53,19 +56,20 @@ internal static class SaveResult
         int Number(string name) => int.TryParse(request.Query[name], out var number) ? number : 0;
     }
 
-    private static string KeyOf(DeskRequest request, ActivityView saved)
+    private static DeskMessage MessageOf(DeskRequest request, ActivityView saved)
     {
         var day = HoursForm.Day(request.Line(ScheduleFields.Cancelled));
         return (saved.State, request.Button) switch
         {
-            (ActivityState.Cancelled, ActivityForm.Cancel) => "aktivitet-avlyst",
-            (ActivityState.Postponed, ActivityForm.Postpone) => "aktivitet-utsatt",
-            (ActivityState.Cancelled or ActivityState.Postponed, _) => "lagret",
-            (_, ActivityForm.Cancel) when day is not null && !saved.Days.Contains(day.Value) => "dag-avlyst",
-            (_, ActivityForm.Postpone) => "aktivitet-flyttet",
-            (_, ActivityForm.Resume) => "aktivitet-gjenopptatt",
-            _ when ActivityForm.Publishes(request) => "aktivitet-publisert",
-            _ => "lagret",
+            (ActivityState.Cancelled, ActivityButtons.Cancel) => ActivityMessages.Cancelled,
+            (ActivityState.Postponed, ActivityButtons.Postpone) => ActivityMessages.Postponed,
+            (ActivityState.Cancelled or ActivityState.Postponed, _) => SharedMessages.Saved,
+            (_, ActivityButtons.Cancel) when day is not null && !saved.Days.Contains(day.Value) =>
+                ActivityMessages.DayCancelled,
+            (_, ActivityButtons.Postpone) => ActivityMessages.Rescheduled,
+            (_, ActivityButtons.Resume) => ActivityMessages.Resumed,
+            _ when ActivityForm.Publishes(request) => ActivityMessages.Published,
+            _ => SharedMessages.Saved,
         };
     }
 }

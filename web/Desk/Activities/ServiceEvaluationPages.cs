@@ -4,6 +4,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities;
@@ -16,8 +17,8 @@ internal sealed class ServiceEvaluationPages(IGrainFactory grains, PageRenderer 
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("serviceEvaluationPage", "GET", "/desk/{organisation}/aktiviteter/evaluer", Role.Editor, Show),
-            new("beginServiceEvaluation", "POST", "/desk/{organisation}/aktiviteter/evaluer", Role.Editor, Begin),
+            new("serviceEvaluationPage", "GET", DeskLinks.Routes.ServiceEvaluation, Role.Editor, Show),
+            new("beginServiceEvaluation", "POST", DeskLinks.Routes.ServiceEvaluation, Role.Editor, Begin),
         ];
 
     private Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
@@ -67,7 +68,7 @@ internal sealed class ServiceEvaluationPages(IGrainFactory grains, PageRenderer 
         };
         var proposed = await grains.Activity(id).Propose(request.Command(), interview, cancellation);
         return proposed.Succeeded
-            ? DeskResponse.To($"{request.At.Home}/aktiviteter/{id}", "lagret")
+            ? DeskResponse.To(request.At.Links.Activity(id), SharedMessages.Saved)
             : await Show(request.With(proposed.Refusal), cancellation);
     }
 }

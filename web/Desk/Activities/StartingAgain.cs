@@ -56,7 +56,7 @@ internal static class StartingAgain
                 cancellation
             );
         return proposed.Succeeded
-            ? DeskResponse.To($"/desk/{owner}/aktiviteter/{id}", "ny-av-denne")
+            ? DeskResponse.To(DeskLinks.Of(owner).Activity(id), ActivityMessages.Copied)
             : await refused(request.With(proposed.Refusal));
     }
 

@@ -54,9 +54,9 @@ internal sealed class TypedActivity(Edit edit, ActivityFormModel model)
             var cancelsAll = Request.Text(ScheduleFields.Cancelled) is "" or ScheduleFields.AllDays;
             return (Request.Button, Stored!.State) switch
             {
-                (ActivityForm.Cancel, _) when cancelsAll => ActivityShape.Cancelled,
-                (ActivityForm.Postpone, _) when !isMoved => ActivityShape.Postponed,
-                (ActivityForm.Resume, _) => goesOn,
+                (ActivityButtons.Cancel, _) when cancelsAll => ActivityShape.Cancelled,
+                (ActivityButtons.Postpone, _) when !isMoved => ActivityShape.Postponed,
+                (ActivityButtons.Resume, _) => goesOn,
                 (_, ActivityState.Cancelled) when !isReplanned => ActivityShape.Cancelled,
                 (_, ActivityState.Postponed) when !isReplanned => ActivityShape.Postponed,
                 _ => goesOn,
@@ -76,10 +76,10 @@ internal sealed class TypedActivity(Edit edit, ActivityFormModel model)
             var getsSignUp = Stored is { State: ActivityState.Confirmed, Profile.Access: not OfferingAccess.SignUp };
             return Request.Button switch
             {
-                "apne" => ActivityStep.Open,
-                ActivityForm.Publish when opens => ActivityStep.Open,
-                ActivityForm.Publish or "bekreft" => ActivityStep.Confirm,
-                "" or "lagre" when opens && getsSignUp => ActivityStep.Open,
+                ActivityButtons.Open => ActivityStep.Open,
+                ActivityButtons.Publish when opens => ActivityStep.Open,
+                ActivityButtons.Publish or ActivityButtons.Confirm => ActivityStep.Confirm,
+                "" or DeskButtons.Save when opens && getsSignUp => ActivityStep.Open,
                 _ => ActivityStep.None,
             };
         }
@@ -162,7 +162,7 @@ internal sealed class TypedActivity(Edit edit, ActivityFormModel model)
             CertificateAfter = IsChanged("bevis") ? Request.Number("bevis") ?? 0 : null,
         };
         if (
-            Request.Button is ActivityForm.Cancel or ActivityForm.Postpone
+            Request.Button is ActivityButtons.Cancel or ActivityButtons.Postpone
             && shape.To is ActivityShape.Cancelled or ActivityShape.Postponed
         )
         {

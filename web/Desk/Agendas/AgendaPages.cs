@@ -8,6 +8,7 @@ using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.Offerings.Importing;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Agendas;
@@ -30,7 +31,7 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
     private const int PageSize = 50;
 
     public static DeskMenuEntry Menu { get; } =
-        new(3, "/aktiviteter", at => at.Words.WhatIsOn)
+        new(3, links => links.Activities, at => at.Words.WhatIsOn)
         {
             Help = words => [.. words.HelpWithActivities, .. words.HelpWithOfferings, .. words.HelpWithLists],
         };
@@ -44,13 +45,13 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("activitiesPage", "GET", "/desk/{organisation}/aktiviteter", Role.Reader, List),
-            new("offeringsPage", "GET", "/desk/{organisation}/tilbud", Role.Reader, List),
-            new("mentionsPage", "GET", "/desk/{organisation}/aktiviteter/andre", Role.Reader, ShowMentions),
-            new("answerMention", "POST", "/desk/{organisation}/aktiviteter/andre", Role.Editor, AnswerMention)
+            new("activitiesPage", "GET", DeskLinks.Routes.Activities, Role.Reader, List),
+            new("offeringsPage", "GET", DeskLinks.Routes.Offerings, Role.Reader, List),
+            new("mentionsPage", "GET", DeskLinks.Routes.Mentions, Role.Reader, ShowMentions),
+            new("answerMention", "POST", DeskLinks.Routes.Mentions, Role.Editor, AnswerMention)
             {
                 ButtonName = "svar",
-                Buttons = ["ja", "nei", "lest"],
+                Buttons = MentionButtons.All,
             },
         ];
 
@@ -63,7 +64,7 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
     private async Task<DeskResponse> AnswerMention(DeskRequest request, CancellationToken cancellation)
     {
         var answer = request.Text("svar");
-        if (answer is not ("ja" or "nei" or "lest"))
+        if (answer is not (MentionButtons.Accept or MentionButtons.Decline or MentionButtons.Acknowledge))
         {
             return DeskResponse.To(request.Path);
         }
@@ -71,19 +72,22 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
         var command = request.Command();
         var key = request.Text("om");
         var refusal =
-            answer != "nei" && request.Number("sett") is { } seen
+            answer != MentionButtons.Decline && request.Number("sett") is { } seen
                 ? await grains.Mentions.Agree(command, request.Organisation, key, seen, cancellation)
                 : await grains.Mentions.Answer(
                     command,
                     request.Organisation,
                     key,
-                    agrees: answer != "nei",
+                    agrees: answer != MentionButtons.Decline,
                     cancellation
                 );
         return refusal switch
         {
-            null when answer == "lest" => DeskResponse.To(request.At.Home),
-            null => DeskResponse.To(request.Path, answer),
+            null when answer == MentionButtons.Acknowledge => DeskResponse.To(request.At.Home),
+            null => DeskResponse.To(
+                request.Path,
+                answer == MentionButtons.Accept ? SharedMessages.Accepted : SharedMessages.Declined
+            ),
             { Kind: RefusalKind.Stale } => await ShowMentions(
                 request.With(request.At.Words.ChangedWhileReading),
                 cancellation

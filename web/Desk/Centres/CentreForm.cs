@@ -103,7 +103,7 @@ internal sealed class CentreForm : Form
             refusal = (await grain.Put(command, hours, cancellation)).Refusal;
         }
 
-        return refusal is null ? DeskResponse.To(request.Path, "lagret") : refusal;
+        return refusal is null ? DeskResponse.To(request.Path, SharedMessages.Saved) : refusal;
     }
 
     private static async Task<Refusal?> WriteProfile(Edit edit, CentreModel model, CancellationToken cancellation)

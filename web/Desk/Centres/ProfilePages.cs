@@ -37,16 +37,17 @@ public sealed record CentreModel(
 /// <summary>The page about a centre, and the form of its profile.</summary>
 internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : IDeskSection
 {
-    public const string Path = "senteret";
-
     public static DeskMenuEntry Menu { get; } =
-        new(6, $"/{Path}", at => at.Words.Centre) { Help = it => [.. it.HelpWithProfile, .. it.HelpWithHours] };
+        new(6, links => links.CentreProfile, at => at.Words.Centre)
+        {
+            Help = it => [.. it.HelpWithProfile, .. it.HelpWithHours],
+        };
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("profilePage", "GET", "/desk/{organisation}/senteret", Role.Reader, renderer.Shows<ProfilePage, CentreModel>(Load)),
-        new("saveProfile", "POST", "/desk/{organisation}/senteret", Role.Editor, CentreForm.Saves(editor, renderer)),
+        new("profilePage", "GET", DeskLinks.Routes.CentreProfile, Role.Reader, renderer.Shows<ProfilePage, CentreModel>(Load)),
+        new("saveProfile", "POST", DeskLinks.Routes.CentreProfile, Role.Editor, CentreForm.Saves(editor, renderer)),
     ];
 
     public static async Task<CentreModel?> Load(DeskRequest request, CancellationToken cancellation)
@@ -71,7 +72,7 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
         var form = FormOf(at, centre, hours.Hours)
             .AddEach(await PictureUploads.Fields(at, profile.Picture, cancellation));
         var week = hours.FormOf(at);
-        var isAboutHours = request.Path.StartsWith($"{at.Home}/{HoursPages.Path}", StringComparison.OrdinalIgnoreCase);
+        var isAboutHours = request.Path.StartsWith(at.Links.Hours, StringComparison.OrdinalIgnoreCase);
         var whole = CentreForm.Of(request, form, week, isAboutHours);
         Form half = isAboutHours ? week : form;
         return new(centre, form, hours, week, isAboutHours)

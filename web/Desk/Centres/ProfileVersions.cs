@@ -26,7 +26,7 @@ internal sealed class ProfileVersions(IGrainFactory grains) : IWrittenTogether
         }
 
         var form = ProfilePages.FormOf(request.At, centre, hours: null);
-        return new(centre.Profile.Name, $"{request.At.Home}/senteret", last.Number)
+        return new(centre.Profile.Name, request.At.Links.CentreProfile, last.Number)
         {
             Expected = centre.Version,
             IsPublic = true,

@@ -7,6 +7,7 @@ using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.PersonalData;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -35,7 +36,7 @@ public sealed record ShownClosing(
 
     /// <summary>The path of its page.</summary>
     public static string AddressOf(DeskContext at, DateOnly from, DateOnly until) =>
-        $"{at.Home}/{HoursPages.Path}/stengt/{OfferingForm.Machine(from)}/{OfferingForm.Machine(until)}";
+        at.Links.Hours.Closing(OfferingForm.Machine(from), OfferingForm.Machine(until));
 
     /// <summary>Reads what is affected and not over.</summary>
     internal static async Task<ShownClosing> Read(
@@ -84,9 +85,9 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("closingPage", "GET", "/desk/{organisation}/apningstider/stengt/{from}/{until}", Role.Reader, renderer.Shows<ClosingPage, ShownClosing>(Read)),
-        new("goOnInClosedCentre", "POST", "/desk/{organisation}/apningstider/stengt/{from}/{until}", Role.Editor, With(Read, GoOn))
-            { ButtonName = "svar", Buttons = ["likevel", "angre"] },
+        new("closingPage", "GET", DeskLinks.Routes.Hours.Closing("{from}", "{until}"), Role.Reader, renderer.Shows<ClosingPage, ShownClosing>(Read)),
+        new("goOnInClosedCentre", "POST", DeskLinks.Routes.Hours.Closing("{from}", "{until}"), Role.Editor, With(Read, GoOn))
+            { ButtonName = "svar", Buttons = ClosingButtons.All },
     ];
 
     /// <summary>Says for all dates of one offering on the page that they go on, or takes that back.</summary>
@@ -95,7 +96,7 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
         var here = ShownClosing.AddressOf(request.At, closing.From, closing.Until);
         var answer = request.Text("svar");
         if (
-            answer is not ("likevel" or "angre")
+            answer is not (ClosingButtons.GoAhead or ClosingButtons.Undo)
             || !OfferingId.TryFrom(request.Text("tilbud"), out var id)
             || closing
                 .Dates.Where(date => date.Offering!.Id == id)
@@ -114,12 +115,17 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
         }
 
         var house = closing.Dates.First(it => it.Offering!.Id == id).Offering!.Facts.Place.Location?.Centre;
-        if (answer == "likevel" && await HostQuestion.Ask(renderer, request, house, here) is { } aboutHost)
+        if (answer == ClosingButtons.GoAhead && await HostQuestion.Ask(renderer, request, house, here) is { } aboutHost)
         {
             return aboutHost;
         }
 
-        PlannedChange planned = new(request.Organisation, id, ClosedDays: days, GoesOn: answer == "likevel");
+        PlannedChange planned = new(
+            request.Organisation,
+            id,
+            ClosedDays: days,
+            GoesOn: answer == ClosingButtons.GoAhead
+        );
         if (await ChangeQuestion.Ask(renderer, request, planned, cancellation) is { } question)
         {
             return question;
@@ -127,7 +133,10 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
 
         var done = await grains.Offering(id).GoOn(request.Command(), days, planned.GoesOn, cancellation);
         return done.Succeeded
-            ? DeskResponse.To(here, answer == "likevel" ? "likevel" : "lagret")
+            ? DeskResponse.To(
+                here,
+                answer == ClosingButtons.GoAhead ? OfferingMessages.GoesAhead : SharedMessages.Saved
+            )
             : await renderer.Desk<ClosingPage>(request.At.With(done.Refusal), closing);
     }
 

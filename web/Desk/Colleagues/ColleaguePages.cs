@@ -5,6 +5,8 @@ using NetworkBackend.Keys;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.SignIn;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -27,12 +29,10 @@ public sealed record RemoveColleagueModel(StaffView Colleague, ColleaguesModel A
 /// <summary>Manages an organisation's staff.</summary>
 internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    public const string RevokeAddressButton = "fjern-adresse";
-
     private const int Most = 200;
 
     public static DeskMenuEntry Menu { get; } =
-        new(5, "/kolleger", at => at.Words.Colleagues)
+        new(5, links => links.Colleagues, at => at.Words.Colleagues)
         {
             Help = words => words.HelpWithColleagues,
             IsMore = true,
@@ -42,11 +42,15 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("colleaguesPage", "GET", "/desk/{organisation}/kolleger", Role.Reader, List),
-        new("addColleague", "POST", "/desk/{organisation}/kolleger", Role.Leader, Add) { NeedsRecentSignIn = true, HasPersonalData = true },
-        new("changeColleague", "POST", "/desk/{organisation}/kolleger/{id}", Role.Leader, With<PersonId>(Change))
-            { NeedsRecentSignIn = true, ButtonName = "rolle", Buttons = ["lenke", "fjern", RevokeAddressButton, .. Enum.GetNames<Role>()] },
-        new("removeColleaguePage", "GET", "/desk/{organisation}/kolleger/{id}/fjern", Role.Leader, ShowRemoving) { NeedsRecentSignIn = true },
+        new("colleaguesPage", "GET", DeskLinks.Routes.Colleagues, Role.Reader, List),
+        new("addColleague", "POST", DeskLinks.Routes.Colleagues, Role.Leader, Add) { NeedsRecentSignIn = true, HasPersonalData = true },
+        new("changeColleague", "POST", ColleagueLinks.Route, Role.Leader, With<PersonId>(Change))
+        {
+            NeedsRecentSignIn = true,
+            ButtonName = "rolle",
+            Buttons = [ColleagueButtons.NewLink, ColleagueButtons.Remove, ColleagueButtons.RevokeAddress, .. Enum.GetNames<Role>()],
+        },
+        new("removeColleaguePage", "GET", ColleagueLinks.Route.Remove, Role.Leader, ShowRemoving) { NeedsRecentSignIn = true },
     ];
 
     private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
@@ -100,14 +104,14 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
         var all = (await Load(request, cancellation)).Value;
         return all?.Staff.FirstOrDefault(person => person.Person == request.Id<PersonId>()) is { } colleague
             ? await renderer.Desk<RemoveColleaguePage>(request.At, new RemoveColleagueModel(colleague, all))
-            : DeskResponse.To($"{request.At.Home}/kolleger");
+            : DeskResponse.To(request.At.Links.Colleagues);
     }
 
     /// <summary>Creates a new sign-in link, revokes the sign-in address, or changes or revokes the role.</summary>
     private async Task<DeskResponse> Change(DeskRequest request, PersonId id, CancellationToken cancellation)
     {
         var person = grains.Person(id);
-        if (request.Button == "lenke")
+        if (request.Button == ColleagueButtons.NewLink)
         {
             var colleague = await person.Get(request.By, cancellation);
             return colleague.Succeeded
@@ -115,17 +119,17 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
                 : await List(request.With(colleague.Refusal), cancellation);
         }
 
-        if (request.Button == RevokeAddressButton)
+        if (request.Button == ColleagueButtons.RevokeAddress)
         {
             var revoked = await person.RevokeSignInAddress(request.Command(), request.Organisation, cancellation);
             return revoked.Succeeded
-                ? DeskResponse.To($"{request.At.Home}/kolleger", "innloggingsadresse-fjernet")
+                ? DeskResponse.To(request.At.Links.Colleagues, SignInMessages.SignInAddressRemoved)
                 : await List(request.With(revoked.Refusal), cancellation);
         }
 
-        var role = request.Button == "fjern" ? Role.None : request.Choice("rolle", Role.None);
+        var role = request.Button == ColleagueButtons.Remove ? Role.None : request.Choice("rolle", Role.None);
         var changed =
-            role == Role.None && request.Button != "fjern"
+            role == Role.None && request.Button != ColleagueButtons.Remove
                 ? request.At.Words.UnknownButton
                 : await person.ChangeRole(
                     request.Command(),
@@ -134,7 +138,7 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
                     cancellation
                 );
         return changed.Succeeded
-            ? DeskResponse.To($"{request.At.Home}/kolleger", "lagret")
+            ? DeskResponse.To(request.At.Links.Colleagues, SharedMessages.Saved)
             : await List(
                 request.At.Words.RefusalOfRole(changed.Refusal) is { } text
                     ? request.With(text)

@@ -19,16 +19,19 @@ public sealed record DemoSignInModel(string Codes, ImmutableArray<OrganisationId
 /// </summary>
 internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    public const string Path = $"{DeskLinks.SignIn}/demo";
     public const string CodesField = "lenke";
 
     private const int MostCodes = 20;
 
     public ImmutableArray<DeskPage> Pages =>
-        [new("demoSignInPage", "GET", Path, Role.None, Show), new("signInToDemo", "POST", Path, Role.None, SignIn)];
+        [
+            new("demoSignInPage", "GET", DemoPaths.SignIn, Role.None, Show),
+            new("signInToDemo", "POST", DemoPaths.SignIn, Role.None, SignIn),
+        ];
 
     /// <summary>The path and query of the link.</summary>
-    public static string LinkFor(string codes, string language) => $"{Path}?sprak={language}&{CodesField}={codes}";
+    public static string LinkFor(string codes, string language) =>
+        $"{DemoPaths.SignIn}?sprak={language}&{CodesField}={codes}";
 
     /// <summary>Uses nothing up. A used link leads on to the desk in the browser that used it, also in another language.</summary>
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
@@ -105,7 +108,7 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
 
     /// <summary>The desk remembers the language of the first request that has a session.</summary>
     private static DeskResponse ToDesk(DeskRequest request, OrganisationId centre) =>
-        DeskResponse.To(request.At.Public($"/desk/{centre}"));
+        DeskResponse.To(request.At.Public(DeskLinks.Of(centre).Home));
 
     private async Task<DeskResponse> Ended(DeskRequest request) =>
         await renderer.Desk<DemoSignInPage>(request.At, new DemoSignInModel("", []));

@@ -9,7 +9,7 @@ namespace NetworkBackend.Web.Desk.Help;
 internal sealed class HelpPages(PageRenderer renderer) : IDeskSection
 {
     // csharpier-ignore
-    public ImmutableArray<DeskPage> Pages => [new("helpPage", "GET", "/desk/{organisation}/hjelp", Role.Reader, (it, _) => renderer.Desk<HelpPage>(it.At))];
+    public ImmutableArray<DeskPage> Pages => [new("helpPage", "GET", DeskLinks.Routes.Help, Role.Reader, (it, _) => renderer.Desk<HelpPage>(it.At))];
 
     /// <summary>The address of the part about a page.</summary>
     /// <param name="at">The context of the page.</param>
@@ -17,9 +17,9 @@ internal sealed class HelpPages(PageRenderer renderer) : IDeskSection
     public static string AddressFor(DeskContext at, string here)
     {
         var entry = DeskMenuEntry
-            .All.Where(it => here.StartsWith($"{at.Home}{it.Path}", StringComparison.Ordinal))
+            .All.Where(it => here.StartsWith(it.Address(at.Links), StringComparison.Ordinal))
             .MaxBy(it => it.Path.Length);
-        return $"{at.Home}/hjelp{(entry is null ? "" : $"#{AnchorOf(entry)}")}";
+        return $"{at.Links.Help}{(entry is null ? "" : $"#{AnchorOf(entry)}")}";
     }
 
     /// <summary>The id of an entry's part on the page.</summary>

@@ -25,9 +25,12 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
 {
     /// <summary>The path of the caller's start page.</summary>
     public string Home =>
-        Organisation is { } organisation ? $"/desk/{organisation}"
+        Organisation is { } organisation ? DeskLinks.Of(organisation).Home
         : By.IsOperator ? DeskLinks.Operation
         : Site.Links.Front;
+
+    /// <summary>The addresses below <see cref="Home"/>.</summary>
+    internal DeskLinks Links => new(Home);
 
     /// <summary>The organisation's name; the site's name on pages without an organisation.</summary>
     public string Name => Organisation is { } organisation ? Site.NameOf(organisation) : Site.SiteName;
@@ -140,26 +143,4 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
 
     /// <summary>A random number in every form of the page, which makes repeated submissions idempotent.</summary>
     public string FormNumber { get; init; } = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8));
-}
-
-/// <summary>Paths of the desk that belong to no organisation. Those of an organisation begin with <see cref="DeskContext.Home"/>.</summary>
-internal static class DeskLinks
-{
-    /// <summary>The sign-in page.</summary>
-    public const string SignIn = "/logg-inn";
-
-    /// <summary>The choice between organisations, for people with several.</summary>
-    public const string Choice = "/desk";
-
-    /// <summary>The public registration for activities.</summary>
-    public const string SignUp = "/pamelding";
-
-    /// <summary>The list for the door, for volunteers with a link.</summary>
-    public const string Door = "/dor";
-
-    /// <summary>The public evaluation form.</summary>
-    public const string Evaluation = "/evaluering";
-
-    /// <summary>The operators' page.</summary>
-    public const string Operation = "/drift";
 }

@@ -3,6 +3,7 @@ using System.Globalization;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Http;
 using NetworkBackend.Callers;
+using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
@@ -29,7 +30,7 @@ internal sealed record DeskPage(string Name, string Method, string Pattern, Role
     /// <summary>The name of the form's buttons.</summary>
     public string ButtonName { get; init; } = "knapp";
 
-    /// <summary>Their values, beside <c>lagre</c>. A form that is sent with any other does nothing.</summary>
+    /// <summary>Their values, beside <see cref="DeskButtons.Save"/>. A form that is sent with any other does nothing.</summary>
     public ImmutableArray<string> Buttons { get; init; } = [];
 
     /// <summary>Returns the texts that become public, to ask about personal data in them. A <see cref="Forms.Form"/> knows its own.</summary>
@@ -61,7 +62,7 @@ internal sealed record DeskPage(string Name, string Method, string Pattern, Role
     public bool IsOfAnOrganisation => Pattern.Contains($"{{{OrganisationValue}}}", StringComparison.Ordinal);
 
     public bool KnowsButtonIn(IFormCollection form) =>
-        form["knapp"].Concat(form[ButtonName]).All(it => it is null or "" or "lagre" || Buttons.Contains(it));
+        form["knapp"].Concat(form[ButtonName]).All(it => it is null or "" or DeskButtons.Save || Buttons.Contains(it));
 }
 
 /// <summary>The base class of the desk's pages and components.</summary>
@@ -75,6 +76,10 @@ public abstract class DeskComponent : ComponentBase
 
     /// <summary>Renders sanitised HTML without encoding it.</summary>
     protected static MarkupString Html(string safe) => new(safe);
+
+    /// <summary>A hidden field with a declared button's value, for a form that a script sends without a click.</summary>
+    protected static MarkupString HiddenButton(string value) =>
+        new($"<input type=\"hidden\" name=\"knapp\" value=\"{value}\">");
 
     /// <summary>
     /// The content of a <c>textarea</c>. Browsers drop its first line feed, and would read the usual encoding of old control

@@ -12,6 +12,7 @@ using NetworkBackend.Html.Reading;
 using NetworkBackend.Ids;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Web.Desk.Versions;
 
 namespace NetworkBackend.Web.Desk.Layout;
 
@@ -75,7 +76,9 @@ public sealed record DeskRequest(
     /// <summary>Redirects to the list that the page belongs to, such as <c>/desk/sagatun/saker</c>, or else to the tasks.</summary>
     public DeskResponse ToSection() =>
         DeskResponse.To(
-            Path.Split('/') is [_, _, _, not "versjoner" and var section, _, ..] ? $"{At.Home}/{section}" : At.Home
+            Path.Split('/') is [_, _, _, not VersionPaths.Segment and var section, _, ..]
+                ? $"{At.Home}/{section}"
+                : At.Home
         );
 
     /// <summary>The value of the button that was pressed; empty for none.</summary>

@@ -86,13 +86,13 @@ public sealed record DeskResponse
 
     /// <summary>Redirects to another page.</summary>
     /// <param name="address">The path.</param>
-    /// <param name="done">The key of a success message to show there.</param>
-    public static DeskResponse To(string address, string? done = null) =>
+    /// <param name="done">A success message to show there.</param>
+    internal static DeskResponse To(string address, DeskMessage? done = null) =>
         new()
         {
             RedirectTo = done is null
                 ? address
-                : $"{address}{(address.Contains('?', StringComparison.Ordinal) ? '&' : '?')}{DoneParameter}={done}",
+                : $"{address}{(address.Contains('?', StringComparison.Ordinal) ? '&' : '?')}{DoneParameter}={done.Key}",
             HasSaved = done is not null,
         };
 

@@ -11,7 +11,8 @@ namespace NetworkBackend.Web.Desk.Materials;
 internal sealed class DeskFiles(IGrainFactory grains) : IDeskSection
 {
     // csharpier-ignore
-    public ImmutableArray<DeskPage> Pages => [new("deskFile", "GET", "/desk/{organisation}/filer/{id}/{navn}", Role.Reader, Show)];
+    public ImmutableArray<DeskPage> Pages =>
+        [new("deskFile", "GET", DeskLinks.Routes.Home + FileUrls.Folder + "/{id}/{navn}", Role.Reader, Show)];
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {

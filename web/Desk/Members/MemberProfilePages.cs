@@ -7,6 +7,7 @@ using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Networks;
 using NetworkBackend.Web.Desk.Pictures;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Networks;
 
@@ -18,10 +19,8 @@ public sealed record MemberProfileModel(Form<MemberProfile> Form) : IFormModel<M
 /// <summary>Lets a member's leaders write what its public page says.</summary>
 internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
-    private const string Path = "/desk/{organisation}/organisasjonen";
-
     public static DeskMenuEntry Menu { get; } =
-        new(4, "/organisasjonen", at => at.Words.OurOrganisation)
+        new(4, links => links.MemberProfile, at => at.Words.OurOrganisation)
         {
             Help = words => words.HelpWithMemberProfile,
             IsMore = true,
@@ -31,8 +30,8 @@ internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer rend
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("memberProfilePage", "GET", Path, Role.Leader, renderer.Shows<MemberProfilePage, MemberProfileModel>(Load)),
-        new("saveMemberProfile", "POST", Path, Role.Leader, editor.Saves<MemberProfilePage, MemberProfileModel>(Load, Write)),
+        new("memberProfilePage", "GET", DeskLinks.Routes.MemberProfile, Role.Leader, renderer.Shows<MemberProfilePage, MemberProfileModel>(Load)),
+        new("saveMemberProfile", "POST", DeskLinks.Routes.MemberProfile, Role.Leader, editor.Saves<MemberProfilePage, MemberProfileModel>(Load, Write)),
     ];
 
     private async Task<MemberProfileModel?> Load(DeskRequest request, CancellationToken cancellation)
@@ -63,6 +62,6 @@ internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer rend
         var saved = await grains
             .Member(edit.Request.Organisation)
             .Put(edit.Command, model.Form.Bind(edit.Request), cancellation);
-        return saved.Select(_ => DeskResponse.To(edit.Request.Path, "lagret"));
+        return saved.Select(_ => DeskResponse.To(edit.Request.Path, SharedMessages.Saved));
     }
 }

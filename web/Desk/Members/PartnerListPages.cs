@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Callers;
+using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Versions;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Members;
@@ -13,13 +15,12 @@ public sealed record PartnerListModel(ActivityView Activity, ImmutableArray<Regi
 /// <summary>Lets a member that co-organises an activity sign people up and off. The grain shows it nobody else.</summary>
 internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    private const string Path = "/desk/{organisation}/aktiviteter/{id}/vare";
-
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("partnerListPage", "GET", Path, Role.Editor, renderer.Shows<PartnerListPage, PartnerListModel>(Load)) { NeedsRecentSignIn = true },
-        new("changePartnerList", "POST", Path, Role.Editor, DeskHandlers.With<PartnerListModel>(Load, Change))
+        new("partnerListPage", "GET", ActivityLinks.Route.PartnerList, Role.Editor, renderer.Shows<PartnerListPage, PartnerListModel>(Load))
+            { NeedsRecentSignIn = true },
+        new("changePartnerList", "POST", ActivityLinks.Route.PartnerList, Role.Editor, DeskHandlers.With<PartnerListModel>(Load, Change))
         {
             NeedsRecentSignIn = true,
             HasPersonalData = true,
@@ -65,7 +66,7 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
             ? await activity.Cancel(request.Command(), leaving, cancellation)
             : await activity.Enter(request.Command(), entered, cancellation);
         return outcome.Succeeded
-            ? DeskResponse.To(request.Path, "lagret")
+            ? DeskResponse.To(request.Path, SharedMessages.Saved)
             : await renderer.Desk<PartnerListPage>(request.At.With(outcome.Refusal), model);
     }
 }

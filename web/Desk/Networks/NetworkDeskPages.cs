@@ -44,12 +44,14 @@ public sealed record NetworkDeskModel(
 /// <summary>An organisation's networks, and their memberships.</summary>
 internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    public const string Path = "/desk/{organisation}/nettverk";
-
     private const int PageSize = 10;
 
     public static DeskMenuEntry MenuOfCentres { get; } =
-        new(4, "/nettverk", at => at.Site.Words.Networks) { Help = words => words.HelpWithNetworks, IsMore = true };
+        new(4, links => links.Networks, at => at.Site.Words.Networks)
+        {
+            Help = words => words.HelpWithNetworks,
+            IsMore = true,
+        };
 
     /// <summary>Networks are what a member comes for, and its menu has room.</summary>
     public static DeskMenuEntry MenuOfMembers { get; } =
@@ -61,22 +63,32 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("ownNetworksPage", "GET", Path, Role.Reader, List),
-            new("ownNetworkPage", "GET", Path + "/{id}", Role.Reader, DeskHandlers.With<NetworkId>(Show)),
-            new("inviteToNetwork", "POST", Path + "/{id}/inviter", Role.Leader, DeskHandlers.With<NetworkId>(Invite)),
+            new("ownNetworksPage", "GET", DeskLinks.Routes.Networks, Role.Reader, List),
+            new("ownNetworkPage", "GET", NetworkLinks.Route, Role.Reader, DeskHandlers.With<NetworkId>(Show)),
+            new(
+                "inviteToNetwork",
+                "POST",
+                NetworkLinks.Route.Invite,
+                Role.Leader,
+                DeskHandlers.With<NetworkId>(Invite)
+            ),
             new(
                 "changeMembership",
                 "POST",
-                Path + "/{id}/medlemskap",
+                NetworkLinks.Route.Membership,
                 Role.Leader,
                 DeskHandlers.With<NetworkId>(Change)
             )
             {
-                Buttons = ["ja", "nei", "sok", .. MembershipView.Roles],
+                Buttons =
+                [
+                    MembershipButtons.Accept,
+                    MembershipButtons.End,
+                    MembershipButtons.Apply,
+                    .. MembershipView.Roles,
+                ],
             },
         ];
-
-    public static string AddressOf(DeskContext at, NetworkId network) => $"{at.Home}/nettverk/{network}";
 
     /// <summary>Invites the ticked organisations, and returns the first refusal. One refusal does not stop the others.</summary>
     public static async Task<Refusal?> InviteTicked(DeskRequest request, NetworkId network)
@@ -175,7 +187,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
             ? await InviteTicked(request, id)
             : DeskWords.Unreadable(request.At.Words.ChooseMembers);
         return refusal is null
-            ? DeskResponse.To(AddressOf(request.At, id), "invitert")
+            ? DeskResponse.To(request.At.Links.Network(id), NetworkMessages.Invited)
             : await Show(request.With(refusal), id, cancellation);
     }
 
@@ -188,9 +200,9 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
         var command = request.Command(expected: request.Number("versjon"));
         var outcome = request.Button switch
         {
-            "ja" => await membership.Accept(command, since: null, cancellation),
-            "nei" => await membership.End(command, cancellation),
-            "sok" => await membership.Apply(command, "member", cancellation),
+            MembershipButtons.Accept => await membership.Accept(command, since: null, cancellation),
+            MembershipButtons.End => await membership.End(command, cancellation),
+            MembershipButtons.Apply => await membership.Apply(command, "member", cancellation),
             var role when MembershipView.Roles.Contains(role) => await membership.ChangeRole(
                 command,
                 role,
@@ -199,7 +211,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
             _ => request.At.Words.UnknownButton,
         };
         return outcome.Succeeded
-            ? DeskResponse.To(AddressOf(request.At, id), "lagret")
+            ? DeskResponse.To(request.At.Links.Network(id), SharedMessages.Saved)
             : await Show(request.With(outcome.Refusal), id, cancellation);
     }
 }

@@ -23,31 +23,35 @@ public sealed record NetworkFormModel(NetworkView? Saved, Form<NetworkProfile> F
 /// <summary>Lets leaders start a network, and edit one that they coordinate.</summary>
 internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
-    private const string New = "/desk/{organisation}/nytt-nettverk";
-    private const string Existing = NetworkDeskPages.Path + "/{id}/rett";
     private const int LongestSlug = 60;
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("startNetworkPage", "GET", New, Role.Leader, renderer.Shows<NetworkFormPage, NetworkFormModel>(Blank)),
+            new(
+                "startNetworkPage",
+                "GET",
+                DeskLinks.Routes.NewNetwork,
+                Role.Leader,
+                renderer.Shows<NetworkFormPage, NetworkFormModel>(Blank)
+            ),
             new(
                 "startNetwork",
                 "POST",
-                New,
+                DeskLinks.Routes.NewNetwork,
                 Role.Leader,
                 editor.Saves<NetworkFormPage, NetworkFormModel>(Blank, Write)
             ),
             new(
                 "editNetworkPage",
                 "GET",
-                Existing,
+                NetworkLinks.Route.Edit,
                 Role.Leader,
                 renderer.Shows<NetworkFormPage, NetworkFormModel>(Load)
             ),
             new(
                 "saveNetwork",
                 "POST",
-                Existing,
+                NetworkLinks.Route.Edit,
                 Role.Leader,
                 editor.Saves<NetworkFormPage, NetworkFormModel>(Load, Write)
             ),
@@ -137,7 +141,7 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
         }
 
         var saved = await grains.Network(model.Saved.Id).Put(edit.Command, profile, cancellation);
-        return saved.Select(it => DeskResponse.To(NetworkDeskPages.AddressOf(request.At, it.Id), "lagret"));
+        return saved.Select(it => DeskResponse.To(request.At.Links.Network(it.Id), SharedMessages.Saved));
 
         bool IsUnreadable(string name) => request.Line(name).Length > 0 && DayIn(request, name) is null;
     }
@@ -171,7 +175,7 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
 
         // The next page shows who is invited, and offers the others again.
         await NetworkDeskPages.InviteTicked(request, id);
-        return DeskResponse.To(NetworkDeskPages.AddressOf(request.At, id), "nettverk-startet");
+        return DeskResponse.To(request.At.Links.Network(id), NetworkMessages.Started);
     }
 
     /// <summary>A renamed network keeps its id, so a free name may need a number. A repeated form finds its own network.</summary>

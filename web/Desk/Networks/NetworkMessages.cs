@@ -5,6 +5,18 @@ namespace NetworkBackend.Web.Desk.Networks;
 
 internal sealed class NetworkMessages : IDeskMessages
 {
+    public static DeskMessage Started { get; } =
+        new("nettverk-startet", "Nettverket er startet.", "Nettverket er starta.", "The network has started.");
+
+    public static DeskMessage Invited { get; } = new(
+        "invitert",
+        "De er invitert, og ser det blant oppgavene sine.",
+        "Dei er inviterte, og ser det blant oppgåvene sine.",
+        "They are invited, and see it among their tasks.");
+
+    public static DeskMessage Removed { get; } =
+        new("tatt-ut", "Tatt ut av nettverket.", "Teke ut av nettverket.", "Removed from the network.");
+
     public ImmutableArray<DeskMessage> Tasks =>
     [
         new(
@@ -18,17 +30,6 @@ internal sealed class NetworkMessages : IDeskMessages
             "Nokon søkjer om å bli med",
             "Someone has applied to join"),
         new("network.removed", "Tatt ut av et nettverk", "Teke ut av eit nettverk", "Removed from a network"),
-    ];
-
-    public ImmutableArray<DeskMessage> Done =>
-    [
-        new("nettverk-startet", "Nettverket er startet.", "Nettverket er starta.", "The network has started."),
-        new(
-            "invitert",
-            "De er invitert, og ser det blant oppgavene sine.",
-            "Dei er inviterte, og ser det blant oppgåvene sine.",
-            "They are invited, and see it among their tasks."),
-        new("tatt-ut", "Tatt ut av nettverket.", "Teke ut av nettverket.", "Removed from the network."),
     ];
 
     public ImmutableArray<DeskMessage> Refusals =>

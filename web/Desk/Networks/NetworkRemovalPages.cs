@@ -26,19 +26,29 @@ public sealed record RemovableItem(
 /// <summary>Lets coordinators remove their network from an item.</summary>
 internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    private const string Path = NetworkDeskPages.Path + "/{id}/ta-ut/{item}";
-
     public ImmutableArray<DeskPage> Pages =>
         [
             new(
                 "networkRemovalPage",
                 "GET",
-                Path,
+                NetworkLinks.Route.Removal("{item}"),
                 Role.Leader,
                 renderer.Shows<NetworkRemovalPage, RemovableItem>(Find)
             ),
-            new("removeFromNetwork", "POST", Path, Role.Leader, DeskHandlers.With<RemovableItem>(Find, Remove)),
-            new("acknowledgeRemoval", "POST", Path + "/lest", Role.Editor, DeskHandlers.With<NetworkId>(Acknowledge)),
+            new(
+                "removeFromNetwork",
+                "POST",
+                NetworkLinks.Route.Removal("{item}"),
+                Role.Leader,
+                DeskHandlers.With<RemovableItem>(Find, Remove)
+            ),
+            new(
+                "acknowledgeRemoval",
+                "POST",
+                NetworkLinks.Route.AcknowledgeRemoval("{item}"),
+                Role.Editor,
+                DeskHandlers.With<NetworkId>(Acknowledge)
+            ),
         ];
 
     private async Task<RemovableItem?> Find(DeskRequest request, CancellationToken cancellation)
@@ -152,7 +162,7 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
     {
         var removed = await item.Remove(request.Command(), new(item.Network, request.Text("grunn")), cancellation);
         return removed.Succeeded
-            ? DeskResponse.To(NetworkDeskPages.AddressOf(request.At, item.Network), "tatt-ut")
+            ? DeskResponse.To(request.At.Links.Network(item.Network), NetworkMessages.Removed)
             : await renderer.Desk<NetworkRemovalPage>(request.At.With(removed.Refusal), item);
     }
 }

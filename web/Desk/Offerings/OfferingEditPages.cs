@@ -21,8 +21,6 @@ namespace NetworkBackend.Web.Desk.Offerings;
 /// <summary>What a centre has every week: writes it, cancels single dates, pauses and ends it.</summary>
 internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
-    public const string Path = "tilbud";
-
     /// <summary>The number of next dates that a page shows of each offering.</summary>
     public const int MostDates = 8;
 
@@ -35,17 +33,17 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("newOfferingPage", "GET", "/desk/{organisation}/tilbud/ny", Role.Editor, Show),
-        new("addOffering", "POST", "/desk/{organisation}/tilbud/ny", Role.Editor, Save) { Buttons = ["publiser"] },
-        new("offeringPage", "GET", "/desk/{organisation}/tilbud/{id}", Role.Reader, Show),
-        new("saveOffering", "POST", "/desk/{organisation}/tilbud/{id}", Role.Editor, Save) { Buttons = ["publiser"] },
-        new("changeOfferingDate", "POST", "/desk/{organisation}/tilbud/{id}/dato", Role.Editor, With(Find, ChangeDate))
-            { Publishes = PublicForm.OfReason, ButtonName = "svar", Buttons = ["avlys", "tid", "angre", "vanlig", "likevel"] },
-        new("countOffering", "POST", "/desk/{organisation}/tilbud/{id}/antall", Role.Editor, With(Find, Count)),
-        new("confirmOffering", "POST", "/desk/{organisation}/tilbud/{id}/stemmer", Role.Editor, With(Find, Check)),
-        new("endOfferingPage", "GET", "/desk/{organisation}/tilbud/{id}/avslutt", Role.Editor, AskToEnd),
-        new("moveOffering", "POST", "/desk/{organisation}/tilbud/{id}/avslutt", Role.Editor, With(Find, Move))
-            { ButtonName = "til", Buttons = ["pause", "publiser", "avslutt", "slett"] },
+        new("newOfferingPage", "GET", DeskLinks.Routes.NewOffering, Role.Editor, Show),
+        new("addOffering", "POST", DeskLinks.Routes.NewOffering, Role.Editor, Save) { Buttons = [OfferingButtons.Publish] },
+        new("offeringPage", "GET", OfferingLinks.Route, Role.Reader, Show),
+        new("saveOffering", "POST", OfferingLinks.Route, Role.Editor, Save) { Buttons = [OfferingButtons.Publish] },
+        new("changeOfferingDate", "POST", OfferingLinks.Route.Date, Role.Editor, With(Find, ChangeDate))
+            { Publishes = PublicForm.OfReason, ButtonName = "svar", Buttons = OfferingDateButtons.All },
+        new("countOffering", "POST", OfferingLinks.Route.Count, Role.Editor, With(Find, Count)),
+        new("confirmOffering", "POST", OfferingLinks.Route.Confirm, Role.Editor, With(Find, Check)),
+        new("endOfferingPage", "GET", OfferingLinks.Route.End, Role.Editor, AskToEnd),
+        new("moveOffering", "POST", OfferingLinks.Route.End, Role.Editor, With(Find, Move))
+            { ButtonName = "til", Buttons = [OfferingButtons.Pause, OfferingButtons.Publish, OfferingButtons.End, DeskButtons.Erase] },
     ];
 
     private DeskHandler Show => renderer.Shows<OfferingEditPage, OfferingForm>(Load);
@@ -64,17 +62,17 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             var corrected = await grains
                 .Offering(ended.Id)
                 .Correct(edit.Command, EndedOfferingForm.Read(stored, request), cancellation);
-            return corrected.Select(_ => ToPage(request, "lagret"));
+            return corrected.Select(_ => ToPage(request, SharedMessages.Saved));
         }
 
-        var publishes = wasDraft && request.Button == "publiser";
+        var publishes = wasDraft && request.Button == OfferingButtons.Publish;
         var (facts, error) = stored.Read(request, isDraft: wasDraft && !publishes, request.At.Site.Today);
         if (facts is null)
         {
             return DeskWords.Unreadable(error!);
         }
 
-        var done = publishes ? "tilbud-publisert" : "lagret";
+        var done = publishes ? OfferingMessages.Published : SharedMessages.Saved;
         if (stored.Saved is not { } before)
         {
             var offering = grains.Offering(request.Made<OfferingId>("off"));
@@ -87,12 +85,12 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             ? await grains.Offering(before.Id).ChangeAndPublish(edit.Command, facts, cancellation)
             : await grains.Offering(before.Id).ChangeSeries(edit.Command, facts, cancellation);
         var address = UnchangedTranslations.AddTo(
-            $"{request.At.Home}/{Path}/{before.Id}",
+            request.At.Links.Offering(before.Id),
             before.Facts.Texts,
             facts.Texts
         );
         return saved.Select(after =>
-            DeskResponse.To(address, !publishes && HasLostDates(before, after) ? "datoer-ute" : done)
+            DeskResponse.To(address, !publishes && HasLostDates(before, after) ? OfferingMessages.DatesRemoved : done)
         );
     }
 
@@ -108,22 +106,22 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         var hasOnlyReason = request.Has("grunn") && HoursForm.IsEmpty(request, "kl-fra", "kl-til");
         answer = answer switch
         {
-            "" or "lagre" => hasOnlyReason ? "avlys" : "tid",
+            "" or DeskButtons.Save => hasOnlyReason ? OfferingDateButtons.Cancel : OfferingDateButtons.ChangeTime,
             _ => answer,
         };
-        var time = answer == "tid" ? HoursForm.TimesIn(request, "kl-fra", "kl-til") : null;
+        var time = answer == OfferingDateButtons.ChangeTime ? HoursForm.TimesIn(request, "kl-fra", "kl-til") : null;
         if (HoursForm.Day(request.Line("dato")) is not { } day)
         {
             return await Show(request.With(request.At.Words.NoSuchDay), cancellation);
         }
 
-        if (answer == "tid" && time is null)
+        if (answer == OfferingDateButtons.ChangeTime && time is null)
         {
             return await Show(request.With(request.At.Words.NoSuchTime), cancellation);
         }
 
-        var house = answer == "likevel" ? saved.Facts.Place.Location?.Centre : null;
-        if (await HostQuestion.Ask(renderer, request, house, $"{request.At.Home}/{Path}/{saved.Id}") is { } aboutHost)
+        var house = answer == OfferingDateButtons.GoAhead ? saved.Facts.Place.Location?.Centre : null;
+        if (await HostQuestion.Ask(renderer, request, house, request.At.Links.Offering(saved.Id)) is { } aboutHost)
         {
             return aboutHost;
         }
@@ -133,14 +131,14 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         var goesOn = saved.Facts.Times.Exceptions.Any(one => one.Covers(day) && one.DespiteClosing);
         WeeklyException date = answer switch
         {
-            "angre" or "vanlig" => new(day, Until: null, Times: [], AsUsual: true),
+            OfferingDateButtons.Undo or OfferingDateButtons.AsUsual => new(day, Until: null, Times: [], AsUsual: true),
             _ when time is null => new(day, Until: null, Times: [], Reason: reason),
             _ => new(day, null, [time], Reason: reason, DespiteClosing: goesOn),
         };
         PlannedChange planned = answer switch
         {
-            "likevel" => new(saved.Owner, saved.Id, ClosedDays: [day], GoesOn: true),
-            "angre" when isOwn => new(saved.Owner, saved.Id, saved.Facts.Times.Without(day)),
+            OfferingDateButtons.GoAhead => new(saved.Owner, saved.Id, ClosedDays: [day], GoesOn: true),
+            OfferingDateButtons.Undo when isOwn => new(saved.Owner, saved.Id, saved.Facts.Times.Without(day)),
             _ => new(saved.Owner, saved.Id, saved.Facts.Times.With(date)),
         };
         if (await ChangeQuestion.Ask(renderer, request, planned, cancellation) is { } question)
@@ -151,8 +149,8 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         var done = await (
             answer switch
             {
-                "likevel" => offering.GoOn(request.Command(), [day], goesOn: true, cancellation),
-                "angre" when isOwn => offering.RestoreDate(request.Command(), day, cancellation),
+                OfferingDateButtons.GoAhead => offering.GoOn(request.Command(), [day], goesOn: true, cancellation),
+                OfferingDateButtons.Undo when isOwn => offering.RestoreDate(request.Command(), day, cancellation),
                 _ when time is not null && request.Has("ekstra") => offering.AddTime(
                     request.Command(),
                     day,
@@ -168,21 +166,21 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         }
 
         var isClosed =
-            answer is "tid" or "angre"
+            answer is OfferingDateButtons.ChangeTime or OfferingDateButtons.Undo
             && (await ShownClosing.Read(grains, request, day, day, cancellation)).Dates.Any(date =>
                 date.Offering!.Id == saved.Id && ShownClosing.IsAffected(date)
             );
         return isClosed
-            ? DeskResponse.To(ShownClosing.AddressOf(request.At, day, day), "lagret-men-stengt")
+            ? DeskResponse.To(ShownClosing.AddressOf(request.At, day, day), OfferingMessages.SavedButClosed)
             : Back(
                 request,
                 answer switch
                 {
-                    "angre" => "angret",
-                    "vanlig" => "lagret",
-                    "tid" => "ny-tid",
-                    "likevel" => "likevel",
-                    _ => "avlyst",
+                    OfferingDateButtons.Undo => OfferingMessages.Undone,
+                    OfferingDateButtons.AsUsual => SharedMessages.Saved,
+                    OfferingDateButtons.ChangeTime => OfferingMessages.TimeChanged,
+                    OfferingDateButtons.GoAhead => OfferingMessages.GoesAhead,
+                    _ => OfferingMessages.DateCancelled,
                 }
             );
     }
@@ -199,14 +197,18 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         var done = counts.Any(count => count.People is < 0 or > OfferingForm.MostPeople)
             ? DeskWords.Unreadable(request.At.Words.NotANumberOfPeople)
             : await grains.Offering(saved.Id).CountDays(request.Command(), counts, cancellation);
-        return done.Succeeded ? ToPage(request, "lagret") : await Show(request.With(done.Refusal), cancellation);
+        return done.Succeeded
+            ? ToPage(request, SharedMessages.Saved)
+            : await Show(request.With(done.Refusal), cancellation);
     }
 
     /// <summary>Confirms with one tap that all of it is still right.</summary>
     private async Task<DeskResponse> Check(DeskRequest request, OfferingView saved, CancellationToken cancellation)
     {
         var done = await grains.Offering(saved.Id).Check(request.Command(), cancellation);
-        return done.Succeeded ? Back(request, "tilbud-stemmer") : await Show(request.With(done.Refusal), cancellation);
+        return done.Succeeded
+            ? Back(request, OfferingMessages.Confirmed)
+            : await Show(request.With(done.Refusal), cancellation);
     }
 
     private async Task<DeskResponse> AskToEnd(DeskRequest request, CancellationToken cancellation) =>
@@ -219,15 +221,15 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     {
         var (to, done) = request.Text("til") switch
         {
-            "pause" => (OfferingState.Paused, "tilbud-pause"),
-            "publiser" => (OfferingState.Published, "tilbud-publisert"),
-            "avslutt" => (OfferingState.Ended, "tilbud-avsluttet"),
-            _ when request.Button == "slett" => (saved.State, "slettet"),
-            _ => (saved.State, "lagret"),
+            OfferingButtons.Pause => (OfferingState.Paused, OfferingMessages.Paused),
+            OfferingButtons.Publish => (OfferingState.Published, OfferingMessages.Published),
+            OfferingButtons.End => (OfferingState.Ended, OfferingMessages.Ended),
+            _ when request.Button == DeskButtons.Erase => (saved.State, SharedMessages.Deleted),
+            _ => (saved.State, SharedMessages.Saved),
         };
         if (request.Has(PersonalDataQuestion.Correct))
         {
-            return DeskResponse.To($"{request.At.Home}/{Path}/{saved.Id}");
+            return DeskResponse.To(request.At.Links.Offering(saved.Id));
         }
 
         // Activities follow the dates only of a published offering.
@@ -240,7 +242,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         }
 
         var moved =
-            request.Button == "slett"
+            request.Button == DeskButtons.Erase
                 ? await grains
                     .Offering(saved.Id)
                     .Redact(request.Command(), request.At.Words.ErasedByCentre, cancellation)
@@ -250,14 +252,14 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             : ToPage(request, done);
     }
 
-    private static DeskResponse ToList(DeskRequest request, string? done = null) =>
-        DeskResponse.To($"{request.At.Home}/{Path}", done);
+    private static DeskResponse ToList(DeskRequest request, DeskMessage? done = null) =>
+        DeskResponse.To(request.At.Links.Offerings, done);
 
-    private static DeskResponse ToPage(DeskRequest request, string done) =>
-        DeskResponse.To($"{request.At.Home}/{Path}/{request.Values["id"]}", done);
+    private static DeskResponse ToPage(DeskRequest request, DeskMessage done) =>
+        DeskResponse.To(request.At.Links.Offering(new(request.Values["id"])), done);
 
     /// <summary>Returns to the page with the button.</summary>
-    private static DeskResponse Back(DeskRequest request, string done) =>
+    private static DeskResponse Back(DeskRequest request, DeskMessage done) =>
         request.Text("side") switch
         {
             "oppgaver" => DeskResponse.To(request.At.Home, done),

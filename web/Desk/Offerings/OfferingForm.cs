@@ -109,7 +109,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
             Version = Saved?.Version ?? 0,
             Stream = ("offering", $"{Saved?.Id}"),
             IsPublic = isPublic,
-            Publishes = it => isPublic || it.Button == "publiser",
+            Publishes = it => isPublic || it.Button == OfferingButtons.Publish,
         };
         form.Add(Title(main, "") with { Placeholder = words.TitleExample })
             .AddEach(

@@ -6,57 +6,64 @@ namespace NetworkBackend.Web.Desk.Offerings;
 /// <summary>What the desk says about offerings.</summary>
 internal sealed class OfferingMessages : IDeskMessages
 {
-    public ImmutableArray<DeskMessage> Tasks => [new("offering.unchecked", "Stemmer dette fortsatt?", "Stemmer dette framleis?", "Is this still right?")];
+    public static DeskMessage Published { get; } = new(
+        "tilbud-publisert",
+        "Publisert. Nå kan folk finne det.",
+        "Publisert. No kan folk finne det.",
+        "Published. People can find it now.");
 
-    public ImmutableArray<DeskMessage> Done =>
-    [
-        new(
-            "tilbud-publisert",
-            "Publisert. Nå kan folk finne det.",
-            "Publisert. No kan folk finne det.",
-            "Published. People can find it now."),
-        new(
-            "tilbud-pause",
-            "Tilbudet har pause. Nettsiden sier det.",
-            "Tilbodet har pause. Nettsida seier det.",
-            "The offering is on a break. The site says so."),
-        new("tilbud-avsluttet", "Tilbudet er avsluttet.", "Tilbodet er avslutta.", "The offering has ended."),
-        new(
-            "tilbud-stemmer",
-            "Takk! Nå vet folk at det stemmer.",
-            "Takk! No veit folk at det stemmer.",
-            "Thank you! Now people know that it is right."),
-        new(
-            "avlyst",
-            "Avlyst denne gangen. Alle andre dager er som før.",
-            "Avlyst denne gongen. Alle andre dagar er som før.",
-            "This date is cancelled. All other days are as before."),
-        new(
-            "ny-tid",
-            "Tiden er endret for denne ene dagen.",
-            "Tida er endra for denne eine dagen.",
-            "The time is changed for this one day."),
-        new(
-            "lagret-men-stengt",
-            "Lagret, men senteret har ikke åpent da.",
-            "Lagra, men senteret har ikkje ope då.",
-            "Saved, but the centre is not open then."),
-        new(
-            "likevel",
-            "Lagret. Nettsiden sier at det går som planlagt.",
-            "Lagra. Nettsida seier at det går som planlagt.",
-            "Saved. The site says that it goes ahead as planned."),
-        new(
-            "datoer-ute",
-            "Lagret. Datoer med egen tid som ikke passer med de nye dagene, er tatt ut. Legg dem inn igjen hvis de fortsatt gjelder.",
-            "Lagra. Datoar med eiga tid som ikkje passar med dei nye dagane, er tekne ut. Legg dei inn igjen om dei framleis gjeld.",
-            "Saved. Dates with their own time that do not fit the new days were removed. Add them again if they still apply."),
-        new(
-            "angret",
-            "Angret. Dagen er som vanlig igjen.",
-            "Angra. Dagen er som vanleg igjen.",
-            "Undone. The day is back to normal."),
-    ];
+    public static DeskMessage Paused { get; } = new(
+        "tilbud-pause",
+        "Tilbudet har pause. Nettsiden sier det.",
+        "Tilbodet har pause. Nettsida seier det.",
+        "The offering is on a break. The site says so.");
+
+    public static DeskMessage Ended { get; } =
+        new("tilbud-avsluttet", "Tilbudet er avsluttet.", "Tilbodet er avslutta.", "The offering has ended.");
+
+    public static DeskMessage Confirmed { get; } = new(
+        "tilbud-stemmer",
+        "Takk! Nå vet folk at det stemmer.",
+        "Takk! No veit folk at det stemmer.",
+        "Thank you! Now people know that it is right.");
+
+    public static DeskMessage DateCancelled { get; } = new(
+        "avlyst",
+        "Avlyst denne gangen. Alle andre dager er som før.",
+        "Avlyst denne gongen. Alle andre dagar er som før.",
+        "This date is cancelled. All other days are as before.");
+
+    public static DeskMessage TimeChanged { get; } = new(
+        "ny-tid",
+        "Tiden er endret for denne ene dagen.",
+        "Tida er endra for denne eine dagen.",
+        "The time is changed for this one day.");
+
+    public static DeskMessage SavedButClosed { get; } = new(
+        "lagret-men-stengt",
+        "Lagret, men senteret har ikke åpent da.",
+        "Lagra, men senteret har ikkje ope då.",
+        "Saved, but the centre is not open then.");
+
+    public static DeskMessage GoesAhead { get; } = new(
+        "likevel",
+        "Lagret. Nettsiden sier at det går som planlagt.",
+        "Lagra. Nettsida seier at det går som planlagt.",
+        "Saved. The site says that it goes ahead as planned.");
+
+    public static DeskMessage DatesRemoved { get; } = new(
+        "datoer-ute",
+        "Lagret. Datoer med egen tid som ikke passer med de nye dagene, er tatt ut. Legg dem inn igjen hvis de fortsatt gjelder.",
+        "Lagra. Datoar med eiga tid som ikkje passar med dei nye dagane, er tekne ut. Legg dei inn igjen om dei framleis gjeld.",
+        "Saved. Dates with their own time that do not fit the new days were removed. Add them again if they still apply.");
+
+    public static DeskMessage Undone { get; } = new(
+        "angret",
+        "Angret. Dagen er som vanlig igjen.",
+        "Angra. Dagen er som vanleg igjen.",
+        "Undone. The day is back to normal.");
+
+    public ImmutableArray<DeskMessage> Tasks => [new("offering.unchecked", "Stemmer dette fortsatt?", "Stemmer dette framleis?", "Is this still right?")];
 
     public ImmutableArray<DeskMessage> Refusals =>
     [

@@ -27,16 +27,14 @@ public sealed record HelpWordsModel(ImmutableArray<HelpEntry> Entries, Immutable
 /// <summary>The words for which the search shows help first. All centres share the list, and each entry has a form of its own.</summary>
 internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
-    public const string Path = "hjelpeord";
-
     /// <summary>The rows for help in each entry.</summary>
     public const int Targets = 4;
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("helpWordsPage", "GET", "/desk/{organisation}/hjelpeord", Role.Reader, renderer.Shows<HelpWordsPage, HelpWordsModel>(Load)),
-        new("saveHelpWords", "POST", "/desk/{organisation}/hjelpeord", Role.Editor, editor.Saves<HelpWordsPage, HelpWordsModel>(Load, Write)),
+        new("helpWordsPage", "GET", DeskLinks.Routes.HelpWords, Role.Reader, renderer.Shows<HelpWordsPage, HelpWordsModel>(Load)),
+        new("saveHelpWords", "POST", DeskLinks.Routes.HelpWords, Role.Editor, editor.Saves<HelpWordsPage, HelpWordsModel>(Load, Write)),
     ];
 
     private async Task<HelpWordsModel?> Load(DeskRequest request, CancellationToken cancellation)
@@ -80,7 +78,7 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
         );
         return saved.Refusal?.Kind == RefusalKind.Invalid
             ? noSuchTarget
-            : saved.Select(_ => DeskResponse.To(edit.Request.Path, "lagret"));
+            : saved.Select(_ => DeskResponse.To(edit.Request.Path, SharedMessages.Saved));
     }
 
     /// <summary>The fields of an entry's form; null for a new entry.</summary>

@@ -9,6 +9,7 @@ using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Weekly;
 
@@ -17,26 +18,18 @@ namespace NetworkBackend.Web.Desk.OpenDoors;
 /// <summary>A centre's opening hours: the week, the days that differ, and whether all of it is still right.</summary>
 internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
-    public const string Path = "apningstider";
-
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("hoursPage", "GET", "/desk/{organisation}/apningstider", Role.Reader, Show),
-            new(
-                "saveHours",
-                "POST",
-                "/desk/{organisation}/apningstider",
-                Role.Editor,
-                CentreForm.Saves(editor, renderer)
-            ),
-            new("saveOtherDays", "POST", "/desk/{organisation}/apningstider/unntak", Role.Editor, SaveException)
+            new("hoursPage", "GET", DeskLinks.Routes.Hours, Role.Reader, Show),
+            new("saveHours", "POST", DeskLinks.Routes.Hours, Role.Editor, CentreForm.Saves(editor, renderer)),
+            new("saveOtherDays", "POST", DeskLinks.Routes.Hours.OtherDays, Role.Editor, SaveException)
             {
                 Publishes = PublicForm.OfReason,
                 ButtonName = "svar",
-                Buttons = ["stengt", "vanlig", "tider"],
+                Buttons = [HoursButtons.Closed, HoursButtons.AsUsual, HoursButtons.OtherTimes],
             },
-            new("confirmHours", "POST", "/desk/{organisation}/apningstider/stemmer", Role.Editor, Check),
-            new("chooseContact", "POST", "/desk/{organisation}/apningstider/kontakt", Role.Editor, ChooseContact),
+            new("confirmHours", "POST", DeskLinks.Routes.Hours.Confirm, Role.Editor, Check),
+            new("chooseContact", "POST", DeskLinks.Routes.Hours.Contact, Role.Editor, ChooseContact),
         ];
 
     private Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
@@ -98,8 +91,8 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
         var affected = await ShownClosing.Read(grains, request, saved.Date, saved.Last, cancellation);
         var matters = saved.IsClosing ? !affected.IsEmpty : affected.Dates.Any(ShownClosing.IsAffected);
         return DeskResponse.To(
-            matters ? ShownClosing.AddressOf(request.At, saved.Date, saved.Last) : $"{request.At.Home}/{Path}",
-            saved.IsClosing ? "stengt" : "lagret"
+            matters ? ShownClosing.AddressOf(request.At, saved.Date, saved.Last) : request.At.Links.Hours,
+            saved.IsClosing ? OpenDoorsMessages.Closed : SharedMessages.Saved
         );
     }
 
@@ -122,7 +115,7 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
         }
 
         var saved = await grains.Hours(model.Centre.Id).Put(edit.Command, changed, cancellation);
-        return saved.Select(_ => DeskResponse.To($"{edit.Request.At.Home}/{Path}", "lagret"));
+        return saved.Select(_ => DeskResponse.To(edit.Request.At.Links.Hours, SharedMessages.Saved));
     }
 
     /// <summary>Takes the answer to which of two telephone numbers or addresses is right.</summary>
@@ -131,7 +124,7 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
         ContactChange right = new(request.LineOrNull("riktig-telefon", 40), request.LineOrNull("riktig-adresse", 300));
         if (request.Has(PersonalDataQuestion.Correct))
         {
-            return DeskResponse.To($"{request.At.Home}/{Path}");
+            return DeskResponse.To(request.At.Links.Hours);
         }
 
         if (right.Address is { } address && await AskAboutAddress(request, address, cancellation) is { } question)
@@ -142,8 +135,8 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
         var done = await grains.Hours(request.Organisation).SettleContact(request.Command(), right, cancellation);
         return done.Succeeded
             ? DeskResponse.To(
-                $"{request.At.Home}/{(request.Text("side") == ProfilePages.Path ? ProfilePages.Path : Path)}",
-                "lagret"
+                request.Text("side") == ProfilePaths.Segment ? request.At.Links.CentreProfile : request.At.Links.Hours,
+                SharedMessages.Saved
             )
             : await Show(request, done.Refusal, cancellation);
     }
@@ -180,7 +173,7 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     {
         var done = await grains.Hours(request.Organisation).Check(request.Command(), cancellation);
         return done.Succeeded
-            ? DeskResponse.To($"{request.At.Home}/{Path}", "lagret")
+            ? DeskResponse.To(request.At.Links.Hours, SharedMessages.Saved)
             : await Show(request, done.Refusal, cancellation);
     }
 }

@@ -6,6 +6,12 @@ namespace NetworkBackend.Web.Desk.OpenDoors;
 /// <summary>What the desk says about opening hours.</summary>
 internal sealed class OpenDoorsMessages : IDeskMessages
 {
+    public static DeskMessage Closed { get; } = new(
+    "stengt",
+    "Lagret. Nettsiden sier at dere har stengt da.",
+    "Lagra. Nettsida seier at de har stengt då.",
+    "Saved. The site says that you are closed then.");
+
     public ImmutableArray<DeskMessage> Tasks =>
     [
         new("hours.season", "Er dere åpne disse dagene?", "Er de opne desse dagane?", "Are you open on these days?"),
@@ -16,12 +22,6 @@ internal sealed class OpenDoorsMessages : IDeskMessages
             "The opening hours need checking"),
         new("hours.contact", "Hva er riktig?", "Kva er rett?", "Which is right?"),
     ];
-
-    public ImmutableArray<DeskMessage> Done => [new(
-        "stengt",
-        "Lagret. Nettsiden sier at dere har stengt da.",
-        "Lagra. Nettsida seier at de har stengt då.",
-        "Saved. The site says that you are closed then.")];
 
     public ImmutableArray<DeskMessage> Refusals =>
     [

@@ -42,10 +42,10 @@ internal static class OtherDaysForm
             .ToArray();
         ImmutableArray<TimeOfDay> times = [.. typed.OfType<TimeOfDay>()];
         var error =
-            answer == "stengt" && typed.Length > 0 ? words.ClosedWithTimes
-            : times.Length < typed.Length || (answer == "tider" && times.IsEmpty) ? words.NoSuchTime
+            answer == HoursButtons.Closed && typed.Length > 0 ? words.ClosedWithTimes
+            : times.Length < typed.Length || (answer == HoursButtons.OtherTimes && times.IsEmpty) ? words.NoSuchTime
             : null;
-        bool? onClosedDays = request.Has(ClosedDays) ? request.Text(ClosedDays) == "ja" : null;
+        bool? onClosedDays = request.Has(ClosedDays) ? request.Text(ClosedDays) == HoursButtons.AllDays : null;
         return error is not null
             ? (null, error)
             : (
@@ -53,8 +53,8 @@ internal static class OtherDaysForm
                     date,
                     until == date ? null : until,
                     times,
-                    AsUsual: answer == "vanlig",
-                    Reason: answer == "vanlig" ? null : request.LineOrNull("grunn"),
+                    AsUsual: answer == HoursButtons.AsUsual,
+                    Reason: answer == HoursButtons.AsUsual ? null : request.LineOrNull("grunn"),
                     OnClosedDays: onClosedDays
                 ),
                 null

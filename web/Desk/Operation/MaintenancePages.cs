@@ -2,6 +2,8 @@ using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Callers;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Restores;
+using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Operation;
 
@@ -11,24 +13,24 @@ internal sealed class MaintenancePages(IGrainFactory grains) : IDeskSection
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("confirmClock", "POST", "/drift/klokke", Role.Operator, ConfirmClock),
-        new("declareBackups", "POST", "/drift/kopier", Role.Operator, DeclareBackups) { ButtonName = "hvor", Buttons = ["her", "andre"] },
+        new("confirmClock", "POST", OperationPaths.Clock, Role.Operator, ConfirmClock),
+        new("declareBackups", "POST", OperationPaths.Backups, Role.Operator, DeclareBackups) { ButtonName = "hvor", Buttons = BackupButtons.All },
     ];
 
     private async Task<DeskResponse> ConfirmClock(DeskRequest request, CancellationToken cancellation)
     {
         var isTime = DateTimeOffset.TryParse(request.Text("tid"), CultureInfo.InvariantCulture, out var seen);
         var isConfirmed = isTime && (await grains.Maintenance.ConfirmClock(request.By, seen, cancellation)).Value;
-        return DeskResponse.To(DeskLinks.Operation, isConfirmed ? "lagret" : "annen-tid");
+        return DeskResponse.To(DeskLinks.Operation, isConfirmed ? SharedMessages.Saved : RestoreMessages.ClockChanged);
     }
 
     private async Task<DeskResponse> DeclareBackups(DeskRequest request, CancellationToken cancellation)
     {
         var refusal = await grains.Maintenance.DeclareBackups(
             request.By,
-            request.Text("hvor") == "andre",
+            request.Text("hvor") == BackupButtons.Elsewhere,
             cancellation
         );
-        return DeskResponse.To(DeskLinks.Operation, refusal is null ? "lagret" : null);
+        return DeskResponse.To(DeskLinks.Operation, refusal is null ? SharedMessages.Saved : null);
     }
 }

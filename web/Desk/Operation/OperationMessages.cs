@@ -6,11 +6,11 @@ namespace NetworkBackend.Web.Desk.Operation;
 /// <summary>What the desk says about networks, and about opening and closing centres.</summary>
 internal sealed class OperationMessages : IDeskMessages
 {
-    public ImmutableArray<DeskMessage> Done =>
-    [
-        new("lagt-ned", "Senteret er lagt ned.", "Senteret er lagt ned.", "The centre is closed down."),
-        new("aapnet-igjen", "Senteret er med igjen.", "Senteret er med att.", "The centre is back."),
-    ];
+    public static DeskMessage CentreClosed { get; } =
+        new("lagt-ned", "Senteret er lagt ned.", "Senteret er lagt ned.", "The centre is closed down.");
+
+    public static DeskMessage CentreReopened { get; } =
+        new("aapnet-igjen", "Senteret er med igjen.", "Senteret er med att.", "The centre is back.");
 
     public ImmutableArray<DeskMessage> Refusals =>
     [

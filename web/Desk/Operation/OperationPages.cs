@@ -4,8 +4,11 @@ using NetworkBackend.Centres;
 using NetworkBackend.Keys;
 using NetworkBackend.Members;
 using NetworkBackend.Monitoring;
+using NetworkBackend.Web.Desk.Colleagues;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Setup;
+using NetworkBackend.Web.Desk.SignIn;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Operation;
@@ -52,10 +55,10 @@ internal sealed class OperationPages(
 {
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("operationPage", "GET", "/drift", Role.Operator, Show) { InOutage = ShowStatus },
-            new("addCentre", "POST", "/drift/sentre", Role.Operator, AddCentre),
-            new("addOrganisation", "POST", "/drift/organisasjoner", Role.Operator, AddOrganisation),
-            new("revokeKey", "POST", "/drift/nokler/{id}", Role.Operator, RevokeKey),
+            new("operationPage", "GET", DeskLinks.Operation, Role.Operator, Show) { InOutage = ShowStatus },
+            new("addCentre", "POST", OperationPaths.Centres, Role.Operator, AddCentre),
+            new("addOrganisation", "POST", OperationPaths.Organisations, Role.Operator, AddOrganisation),
+            new("revokeKey", "POST", OperationPaths.Key(new("{id}")), Role.Operator, RevokeKey),
         ];
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
@@ -63,7 +66,7 @@ internal sealed class OperationPages(
         // Earlier releases had the form for closing at this address.
         if (OrganisationId.TryFrom(request.Query["legg-ned"], out var closing))
         {
-            return DeskResponse.To(CentreSetupPages.AddressOf(closing));
+            return DeskResponse.To(SetupPaths.Centre(closing));
         }
 
         var site = request.At.Site;
@@ -127,7 +130,7 @@ internal sealed class OperationPages(
         );
         var made = await grains.Centre(id).Put(request.Command(expected: 0), profile, cancellation);
         return made.Succeeded
-            ? DeskResponse.To($"/desk/{id}/kolleger", "lagret")
+            ? DeskResponse.To(DeskLinks.Of(id).Colleagues, SharedMessages.Saved)
             : await Show(request.With(made.Refusal), cancellation);
     }
 
@@ -158,7 +161,7 @@ internal sealed class OperationPages(
             .Member(id)
             .Put(request.Command(expected: 0), new(kind, name, request.LineOrNull("nummer", 20), null), cancellation);
         return made.Succeeded
-            ? DeskResponse.To($"/desk/{id}/kolleger", "lagret")
+            ? DeskResponse.To(DeskLinks.Of(id).Colleagues, SharedMessages.Saved)
             : await Show(request.With(made.Refusal), cancellation);
     }
 
@@ -173,11 +176,11 @@ internal sealed class OperationPages(
         var revoked = await grains.ApiKey(id).Revoke(request.Command(), cancellation);
         return !revoked.Succeeded ? await Show(request.With(revoked.Refusal), cancellation)
             : id == request.By.Key
-                ? DeskResponse.To(DeskLinks.SignIn, "ute") with
+                ? DeskResponse.To(DeskLinks.SignIn, SignInMessages.SignedOut) with
                 {
                     Ended = [.. request.Sessions.Where(session => session.Organisation is null)],
                 }
-            : DeskResponse.To(DeskLinks.Operation, "lagret");
+            : DeskResponse.To(DeskLinks.Operation, SharedMessages.Saved);
     }
 
     private static ImmutableArray<KeyView> OfPrograms(ImmutableArray<KeyView> keys, DateTimeOffset now) =>

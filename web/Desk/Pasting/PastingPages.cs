@@ -14,7 +14,7 @@ internal sealed class PastingPages : IDeskSection
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
-        [new("pasteText", "POST", "/desk/{organisation}/innliming", Role.Editor, (it, _) => Task.FromResult(Answer(it)))];
+        [new("pasteText", "POST", DeskLinks.Routes.Paste, Role.Editor, (it, _) => Task.FromResult(Answer(it)))];
 
     private static DeskResponse Answer(DeskRequest request) =>
         request.Line("som") switch

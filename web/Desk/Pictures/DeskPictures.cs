@@ -3,6 +3,8 @@ using Microsoft.AspNetCore.Http;
 using NetworkBackend.Callers;
 using NetworkBackend.Pictures;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Updates;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Pictures;
@@ -10,17 +12,19 @@ namespace NetworkBackend.Web.Desk.Pictures;
 /// <summary>Shows staff their pictures, also those that are not public, and uploads and erases single ones.</summary>
 internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, PictureUploads uploads) : IDeskSection
 {
-    private const string Erasure = "/desk/{organisation}/saker/bilder/{id}";
-
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("deskPicture", "GET", "/desk/{organisation}/bilder/{id}-{bredde}.jpg", Role.Reader, Show),
-            new("addPicture", "POST", "/desk/{organisation}/bilder", Role.Editor, Upload) { KeepsNothing = true },
-            new("erasePicturePage", "GET", Erasure, Role.Editor, renderer.Shows<ErasePicturePage, PictureView>(Own)),
-            new("erasePicture", "POST", Erasure, Role.Editor, Erase),
+            new("deskPicture", "GET", DeskLinks.Routes.Pictures + "/{id}-{bredde}.jpg", Role.Reader, Show),
+            new("addPicture", "POST", DeskLinks.Routes.Pictures, Role.Editor, Upload) { KeepsNothing = true },
+            new(
+                "erasePicturePage",
+                "GET",
+                DeskLinks.Routes.ErasePicture(new("{id}")),
+                Role.Editor,
+                renderer.Shows<ErasePicturePage, PictureView>(Own)
+            ),
+            new("erasePicture", "POST", DeskLinks.Routes.ErasePicture(new("{id}")), Role.Editor, Erase),
         ];
-
-    public static string AddressOfErasure(DeskContext at, PictureId id) => $"{at.Home}/saker/bilder/{id}";
 
     /// <summary>Answers the desk's script with the id of the picture, or with a message for staff.</summary>
     private async Task<DeskResponse> Upload(DeskRequest request, CancellationToken cancellation)
@@ -44,7 +48,7 @@ internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, 
 
         var erased = await grains.Picture(found.Picture.Id).Remove(request.Command(), cancellation);
         return erased.Succeeded
-            ? DeskResponse.To($"{request.At.Home}/saker", "slettet")
+            ? DeskResponse.To(request.At.Links.Updates, SharedMessages.Deleted)
             : await renderer.Desk<ErasePicturePage>(request.At.With(erased.Refusal), found);
     }
 

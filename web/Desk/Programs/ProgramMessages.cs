@@ -6,7 +6,8 @@ namespace NetworkBackend.Web.Desk.Programs;
 /// <summary>What the desk says about keys.</summary>
 internal sealed class ProgramMessages : IDeskMessages
 {
-    public ImmutableArray<DeskMessage> Done => [new("sperret", "Nøkkelen er sperret.", "Nøkkelen er sperra.", "The key is revoked.")];
+    public static DeskMessage KeyRevoked { get; } =
+        new("sperret", "Nøkkelen er sperret.", "Nøkkelen er sperra.", "The key is revoked.");
 
     public ImmutableArray<DeskMessage> Refusals =>
     [

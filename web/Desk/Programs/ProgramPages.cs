@@ -16,12 +16,10 @@ public sealed record ProgramsModel(ImmutableArray<KeyView> Keys, ImmutableArray<
 /// <summary>Issues, rotates and revokes the keys of an organisation's programs.</summary>
 internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    private const string Pattern = "/desk/{organisation}/programmer";
-
     private static readonly TimeSpan overlap = TimeSpan.FromHours(24);
 
     public static DeskMenuEntry Menu { get; } =
-        new(8, "/programmer", at => at.Words.ConnectedPrograms)
+        new(8, links => links.Programs, at => at.Words.ConnectedPrograms)
         {
             Help = words => words.HelpWithPrograms,
             IsMore = true,
@@ -30,12 +28,18 @@ internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) 
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("programsPage", "GET", Pattern, Role.Leader, List) { NeedsRecentSignIn = true },
-            new("connectProgram", "POST", Pattern, Role.Leader, Issue) { NeedsRecentSignIn = true },
-            new("changeProgram", "POST", Pattern + "/{id}", Role.Leader, With<KeyView>(Find, Change))
+            new("programsPage", "GET", DeskLinks.Routes.Programs, Role.Leader, List) { NeedsRecentSignIn = true },
+            new("connectProgram", "POST", DeskLinks.Routes.Programs, Role.Leader, Issue) { NeedsRecentSignIn = true },
+            new(
+                "changeProgram",
+                "POST",
+                DeskLinks.Routes.Program(new("{id}")),
+                Role.Leader,
+                With<KeyView>(Find, Change)
+            )
             {
                 NeedsRecentSignIn = true,
-                Buttons = ["bytt", "sperr"],
+                Buttons = ProgramButtons.All,
             },
         ];
 
@@ -71,8 +75,13 @@ internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) 
         var grain = grains.ApiKey(key.Id);
         var changed = request.Button switch
         {
-            "bytt" => await grain.Rotate(request.Command(), request.Made<KeyId>("key"), overlap, cancellation),
-            "sperr" => await grain.Revoke(request.Command(), cancellation),
+            ProgramButtons.Rotate => await grain.Rotate(
+                request.Command(),
+                request.Made<KeyId>("key"),
+                overlap,
+                cancellation
+            ),
+            ProgramButtons.Revoke => await grain.Revoke(request.Command(), cancellation),
             _ => request.At.Words.UnknownButton,
         };
         return await Show(request, changed, cancellation);
@@ -83,7 +92,7 @@ internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) 
         key switch
         {
             { Refusal: { } refusal } => await List(request.With(refusal), cancellation),
-            { Value.Secret: null } => DeskResponse.To(request.At.Home + Menu.Path, "sperret"),
+            { Value.Secret: null } => DeskResponse.To(request.At.Links.Programs, ProgramMessages.KeyRevoked),
             _ => await renderer.Desk<NewKeyPage>(request.At, key.Value) with { HasSaved = true },
         };
 }

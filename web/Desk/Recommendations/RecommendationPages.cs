@@ -9,6 +9,8 @@ using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.PersonalData;
+using NetworkBackend.Web.Desk.Updates;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -36,10 +38,10 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("recommendationsPage", "GET", "/desk/{organisation}/saker/{id}/anbefalinger", Role.Reader, Show),
-        new("writeRecommendation", "POST", "/desk/{organisation}/saker/{id}/anbefalinger", Role.Editor, With<UpdateId>(Write))
+        new("recommendationsPage", "GET", UpdateLinks.Route.Recommendations, Role.Reader, Show),
+        new("writeRecommendation", "POST", UpdateLinks.Route.Recommendations, Role.Editor, With<UpdateId>(Write))
             { Publishes = PublicText },
-        new("followRecommendation", "POST", "/desk/{organisation}/saker/{id}/anbefalinger/{number}", Role.Editor, Follow)
+        new("followRecommendation", "POST", UpdateLinks.Route.Recommendation("{number}"), Role.Editor, Follow)
             { Publishes = PublicText },
     ];
 
@@ -120,7 +122,7 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
         CancellationToken cancellation
     ) =>
         outcome.Succeeded
-            ? DeskResponse.To($"{request.At.Home}/saker/{id}/anbefalinger", "lagret")
+            ? DeskResponse.To(request.At.Links.Update(id).Recommendations, SharedMessages.Saved)
             : await Show(request.With(outcome.Refusal), cancellation);
 
     /// <summary>A name that a member has means that member.</summary>

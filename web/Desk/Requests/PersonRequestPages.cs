@@ -4,6 +4,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Persons;
 using NetworkBackend.Requests;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Requests;
@@ -20,7 +21,7 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
     private const int MostIds = 500;
 
     public static DeskMenuEntry Menu { get; } =
-        new(10, "/innsyn", at => at.Words.InTheMenu)
+        new(10, links => links.PersonRequests, at => at.Words.InTheMenu)
         {
             Help = words => words.HelpWithRequests,
             IsMore = true,
@@ -28,25 +29,28 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
         };
 
     // csharpier-ignore
-    public ImmutableArray<DeskPage> Pages => [.. At("", "/desk/{organisation}", Role.Leader), .. At("Everywhere", "/drift", Role.Operator)];
+    public ImmutableArray<DeskPage> Pages => [.. At("", DeskLinks.Routes, Role.Leader), .. At("Everywhere", DeskLinks.OfOperator, Role.Operator)];
 
     /// <summary>Words and ids are sent in forms only: addresses end up in histories and logs.</summary>
-    private DeskPage[] At(string where, string home, Role least) =>
+    private DeskPage[] At(string where, DeskLinks links, Role least) =>
         [
-            new($"requestsPage{where}", "GET", $"{home}/innsyn", least, (it, _) => Ask(it))
+            new($"requestsPage{where}", "GET", links.PersonRequests, least, (it, _) => Ask(it))
             {
                 NeedsRecentSignIn = true,
             },
-            new($"leaveResult{where}", "GET", $"{home}/innsyn/{{resultat}}", least, (it, _) =>
-                Task.FromResult(DeskResponse.To(Address(it.At)))
+            new($"leaveResult{where}", "GET", links.PersonRequests.Result("{resultat}"), least, (it, _) =>
+                Task.FromResult(DeskResponse.To(it.At.Links.PersonRequests))
             ),
-            new($"findPerson{where}", "POST", $"{home}/innsyn", least, Find)
+            new($"findPerson{where}", "POST", links.PersonRequests, least, Find)
             {
                 NeedsRecentSignIn = true,
                 HasPersonalData = true,
             },
-            new($"showPerson{where}", "POST", $"{home}/innsyn/alt", least, Show) { NeedsRecentSignIn = true },
-            new($"erasePerson{where}", "POST", $"{home}/innsyn/slett", least, Erase) { NeedsRecentSignIn = true },
+            new($"showPerson{where}", "POST", links.PersonRequests.StoredData, least, Show)
+            {
+                NeedsRecentSignIn = true,
+            },
+            new($"erasePerson{where}", "POST", links.PersonRequests.Erase, least, Erase) { NeedsRecentSignIn = true },
         ];
 
     private Task<DeskResponse> Ask(DeskRequest request) => Search(request, null);
@@ -67,7 +71,7 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
                 ?? data.Value.Registrations.FirstOrDefault()?.Registration.Details?.Name
             )
                 is not { } name
-                ? DeskResponse.To(Address(request.At))
+                ? DeskResponse.To(request.At.Links.PersonRequests)
             : await renderer.Desk<StoredDataPage>(request.At, new StoredDataModel(name, subject, data.Value));
     }
 
@@ -78,12 +82,9 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
                 ? await Search(request.With(request.At.Words.RefusalOf("staff.last_leader")), null)
             : !left.Succeeded ? await Search(request.With(left.Refusal), null)
             : left.Value is { Person: null, Registrations.IsEmpty: true }
-                ? DeskResponse.To(Address(request.At), "slettet")
+                ? DeskResponse.To(request.At.Links.PersonRequests, SharedMessages.Deleted)
             : await Search(request.With(request.At.Words.SomethingIsLeft), null);
     }
-
-    /// <summary>The path of the search page.</summary>
-    public static string Address(DeskContext at) => $"{at.Home}/innsyn";
 
     /// <summary>The values of the form's hidden fields for somebody.</summary>
     public static IEnumerable<string> FieldsOf(DataSubject subject) =>

@@ -57,7 +57,7 @@ internal static class ConsultationForm
                 .Add(
                     Field.For(
                         ConsultationDocumentFields.Url,
-                        words.HearingAddress,
+                        words.ConsultationAddress,
                         "adresse",
                         profile.Documents.FirstOrDefault()?.Url
                     ),
@@ -82,5 +82,5 @@ internal static class ConsultationForm
     }
 
     private static ImmutableArray<ConsultationDocument> DocumentsIn(DeskRequest request) =>
-        request.Address("adresse") is { } address ? [new(request.At.Words.TheHearing, address)] : [];
+        request.Address("adresse") is { } address ? [new(request.At.Words.TheConsultation, address)] : [];
 }

@@ -38,10 +38,10 @@ public sealed record ConsultationListModel(
 }
 
 /// <summary>The model of a consultation's edit form.</summary>
-/// <param name="Hearing">The stored consultation; null for a new one.</param>
+/// <param name="Consultation">The stored consultation; null for a new one.</param>
 /// <param name="Same">Registered consultations that may be the same one.</param>
 public sealed record ConsultationFormModel(
-    ConsultationView? Hearing,
+    ConsultationView? Consultation,
     Form<ConsultationProfile> Form,
     ImmutableArray<ConsultationView> Same
 ) : IFormModel<ConsultationProfile>
@@ -64,7 +64,7 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
     private const int SearchedAtOnce = 8;
 
     public static DeskMenuEntry Menu { get; } =
-        new(5, "/svar", at => at.Words.JointTexts)
+        new(5, links => links.Responses, at => at.Words.JointTexts)
         {
             Help = words => [.. words.HelpWithResponses, .. JointTextHelp.Topics(words)],
             IsFor = _ => true,
@@ -73,29 +73,21 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("hearingsPage", "GET", "/desk/{organisation}/svar", Role.Reader, List),
-        new("searchJointTexts", "POST", "/desk/{organisation}/svar", Role.Reader, List) { KeepsNothing = true, HasPersonalData = true },
-        new("newHearingPage", "GET", "/desk/{organisation}/svar/ny", Role.Editor, Show),
-        new("addHearing", "POST", "/desk/{organisation}/svar/ny", Role.Editor, Save) { Buttons = ["ny"] },
-        new("newOpEdPage", "GET", "/desk/{organisation}/svar/ny-kronikk", Role.Editor, Show),
-        new("addOpEd", "POST", "/desk/{organisation}/svar/ny-kronikk", Role.Editor, Save),
-        new("newOralHearingPage", "GET", "/desk/{organisation}/svar/ny-muntlig", Role.Editor, Show),
-        new("addOralHearing", "POST", "/desk/{organisation}/svar/ny-muntlig", Role.Editor, Save) { Buttons = ["ny"] },
-        new("correctingPage", "GET", "/desk/{organisation}/svar/{id}/rett", Role.Editor, Show),
-        new("correctHearing", "POST", "/desk/{organisation}/svar/{id}/rett", Role.Editor, Save),
+        new("hearingsPage", "GET", DeskLinks.Routes.Responses, Role.Reader, List),
+        new("searchJointTexts", "POST", DeskLinks.Routes.Responses, Role.Reader, List) { KeepsNothing = true, HasPersonalData = true },
+        new("newHearingPage", "GET", DeskLinks.Routes.NewConsultation, Role.Editor, Show),
+        new("addHearing", "POST", DeskLinks.Routes.NewConsultation, Role.Editor, Save) { Buttons = [ResponseButtons.AddAnyway] },
+        new("newOpEdPage", "GET", DeskLinks.Routes.NewOpEd, Role.Editor, Show),
+        new("addOpEd", "POST", DeskLinks.Routes.NewOpEd, Role.Editor, Save),
+        new("newOralHearingPage", "GET", DeskLinks.Routes.NewOralHearing, Role.Editor, Show),
+        new("addOralHearing", "POST", DeskLinks.Routes.NewOralHearing, Role.Editor, Save) { Buttons = [ResponseButtons.AddAnyway] },
+        new("correctingPage", "GET", ResponseLinks.Route.Edit, Role.Editor, Show),
+        new("correctHearing", "POST", ResponseLinks.Route.Edit, Role.Editor, Save),
     ];
 
     private DeskHandler Show => renderer.Shows<ConsultationFormPage, ConsultationFormModel>(Load);
 
     private DeskHandler Save => editor.Saves<ConsultationFormPage, ConsultationFormModel>(Load, Write);
-
-    public static string PathOfNew(JointTextKind kind) =>
-        kind switch
-        {
-            JointTextKind.OpEd => "/ny-kronikk",
-            JointTextKind.OralHearing => "/ny-muntlig",
-            _ => "/ny",
-        };
 
     private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
@@ -110,23 +102,23 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
 
         // Lists have no forecast of the sign-off; only the consultation's grain does.
         var active = await Task.WhenAll(
-            own.Select(async hearing =>
-                hearing.State == ConsultationState.Closed
-                    ? hearing
-                    : (await grains.Consultation(hearing.Id).Get(request.By, cancellation)).Value ?? hearing
+            own.Select(async consultation =>
+                consultation.State == ConsultationState.Closed
+                    ? consultation
+                    : (await grains.Consultation(consultation.Id).Get(request.By, cancellation)).Value ?? consultation
             )
         );
         ConsultationListModel all = new(
             [
                 .. active
-                    .Where(hearing => hearing.State != ConsultationState.Closed)
-                    .OrderBy(hearing => hearing.Deadline),
-                .. active.Where(hearing => hearing.State == ConsultationState.Closed),
+                    .Where(consultation => consultation.State != ConsultationState.Closed)
+                    .OrderBy(consultation => consultation.Deadline),
+                .. active.Where(consultation => consultation.State == ConsultationState.Closed),
             ],
             [
                 .. open.Concat(found)
-                    .Where(hearing => own.All(other => other.Id != hearing.Id))
-                    .OrderBy(hearing => hearing.Deadline),
+                    .Where(consultation => own.All(other => other.Id != consultation.Id))
+                    .OrderBy(consultation => consultation.Deadline),
             ]
         );
         var leads = await Leads(request.By, all.Others, cancellation);
@@ -142,14 +134,14 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
 
     private async Task<ImmutableDictionary<ConsultationId, ResponseLead?>> Leads(
         Caller by,
-        ImmutableArray<ConsultationView> hearings,
+        ImmutableArray<ConsultationView> consultations,
         CancellationToken cancellation
     )
     {
         var leads = ImmutableDictionary.CreateBuilder<ConsultationId, ResponseLead?>();
-        foreach (var hearing in hearings.Where(it => it.State == ConsultationState.Open))
+        foreach (var consultation in consultations.Where(it => it.State == ConsultationState.Open))
         {
-            leads[hearing.Id] = (await grains.Consultation(hearing.Id).Lead(by, cancellation)).Value;
+            leads[consultation.Id] = (await grains.Consultation(consultation.Id).Lead(by, cancellation)).Value;
         }
 
         return leads.ToImmutable();
@@ -184,23 +176,25 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
 
     private async Task<ConsultationFormModel?> Load(DeskRequest request, CancellationToken cancellation)
     {
-        var hearing = request.Id<ConsultationId>() is { } id
+        var consultation = request.Id<ConsultationId>() is { } id
             ? (await grains.Consultation(id).Get(request.By, cancellation)).Value
             : null;
-        var kind = hearing?.Profile.Kind
+        var kind = consultation?.Profile.Kind
             ?? Enum.GetValues<JointTextKind>()
                 .FirstOrDefault(it =>
-                    request.Path.TrimEnd('/').EndsWith(PathOfNew(it), StringComparison.OrdinalIgnoreCase)
+                    request
+                        .Path.TrimEnd('/')
+                        .EndsWith(DeskLinks.Relative.NewJointText(it), StringComparison.OrdinalIgnoreCase)
                 );
-        var networks = await LabelFields.Choice(request, hearing?.Profile, cancellation);
-        var form = ConsultationForm.Of(request.At, hearing, kind, networks);
-        ConsultationFormModel model = new(hearing, form, Same: []) { Kind = kind, Networks = networks };
-        if (hearing is null)
+        var networks = await LabelFields.Choice(request, consultation?.Profile, cancellation);
+        var form = ConsultationForm.Of(request.At, consultation, kind, networks);
+        ConsultationFormModel model = new(consultation, form, Same: []) { Kind = kind, Networks = networks };
+        if (consultation is null)
         {
             return request.Values.ContainsKey("id") ? null : model;
         }
 
-        var text = (await grains.Consultation(hearing.Id).Response(request.By, cancellation)).Value;
+        var text = (await grains.Consultation(consultation.Id).Response(request.By, cancellation)).Value;
         return model with
         {
             IsAnswered = text is not null && text.Verdicts.Any(it => it.HasAnswered),
@@ -225,9 +219,14 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         var isOral = model.Kind == JointTextKind.OralHearing;
         var heldAt = isOral && model.Form["tid"].IsChangedIn(request) ? request.Time("tid") : null;
         var notesDue = DeadlineFields.Notes.Read(request, profile.NotesDue);
-        Moment? settled = model.Hearing is { Response: ResponseState.Submitted } sent ? new(sent.Deadline, null) : null;
+        Moment? settled = model.Consultation is { Response: ResponseState.Submitted } sent
+            ? new(sent.Deadline, null)
+            : null;
         if (
-            (DeadlineFields.Main.Read(request, model.Hearing?.Deadline) ?? (isOral ? request.Time("tid") : settled))
+            (
+                DeadlineFields.Main.Read(request, model.Consultation?.Deadline)
+                ?? (isOral ? request.Time("tid") : settled)
+            )
             is not { } deadline
         )
         {
@@ -235,8 +234,8 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         }
 
         if (
-            model.Hearing is null
-            && request.Button != "ny"
+            model.Consultation is null
+            && request.Button != ResponseButtons.AddAnyway
             && await grains.ConsultationQueries.Same(request.Address("adresse"), profile.Reference, cancellation)
                 is { IsEmpty: false } same
         )
@@ -245,8 +244,8 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
             return question with { Status = StatusCodes.Status422UnprocessableEntity };
         }
 
-        var consultation = grains.Consultation(model.Hearing?.Id ?? request.Made<ConsultationId>("con"));
-        var reference = profile.Reference == model.Hearing?.Profile.Reference ? null : profile.Reference ?? "";
+        var grain = grains.Consultation(model.Consultation?.Id ?? request.Made<ConsultationId>("con"));
+        var reference = profile.Reference == model.Consultation?.Profile.Reference ? null : profile.Reference ?? "";
         ConsultationChange change = new(
             profile.Title,
             profile.Issuer,
@@ -268,10 +267,10 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
             HeldAt = heldAt,
             NotesDue = notesDue,
         };
-        var saved = model.Hearing is not null
-            ? await consultation.Change(request.Command(), edit.Expected, change, cancellation)
-            : await consultation.Discover(request.Command(), added, cancellation);
-        return saved.Select(it => DeskResponse.To($"{request.At.Home}/svar/{it.Id}", "lagret"));
+        var saved = model.Consultation is not null
+            ? await grain.Change(request.Command(), edit.Expected, change, cancellation)
+            : await grain.Discover(request.Command(), added, cancellation);
+        return saved.Select(it => DeskResponse.To(request.At.Links.Response(it.Id), SharedMessages.Saved));
     }
 
     /// <summary>A centre's own list has every kind.</summary>

@@ -11,8 +11,8 @@ internal static class ConsultationListWords
             "Teksten er ferdig og kan ikke endres. Dere kan fortsatt vise den i et nettverk dere er med i.",
             "Teksten er ferdig og kan ikkje endrast. De kan framleis vise han i eit nettverk de er med i.",
             "The text is final and cannot change. You can still show it in a network that you belong to."];
-        public string NewHearing => words["Ny høring", "Ny høyring", "New consultation"];
-        public string NewHearingLead => words[
+        public string NewConsultation => words["Ny høring", "Ny høyring", "New consultation"];
+        public string NewConsultationLead => words[
             "Har dere funnet en høring dere vil svare på? Skriv den inn her, så kan sentrene svare sammen.",
             "Har de funne ei høyring de vil svare på? Skriv ho inn her, så kan sentera svare saman.",
             "Have you found a consultation to respond to? Enter it here, and the centres can respond together."];
@@ -49,9 +49,9 @@ internal static class ConsultationListWords
             "Hvilket nettverk skriver dere for?", "Kva nettverk skriv de for?", "Which network are you writing for?"];
         public string TextOfNoNetwork => words["Ikke noe nettverk", "Ikkje noko nettverk", "No network"];
         public string WriteJointText => words["Høring eller kronikk", "Høyring eller kronikk", "Consultation or op-ed"];
-        public string OurHearings => words["Våre høringer", "Våre høyringar", "Our consultations"];
+        public string OurConsultations => words["Våre høringer", "Våre høyringar", "Our consultations"];
         public string OurOpEds => words["Våre kronikker", "Våre kronikkar", "Our op-eds"];
         public string ClosedJointTexts => words["Avsluttet", "Avslutta", "Closed"];
-        public string OtherHearings => words["Andre åpne høringer", "Andre opne høyringar", "Other open consultations"];
+        public string OtherConsultations => words["Andre åpne høringer", "Andre opne høyringar", "Other open consultations"];
     }
 }

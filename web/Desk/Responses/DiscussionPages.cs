@@ -5,6 +5,7 @@ using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
+using NetworkBackend.Web.Desk.Words;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
 namespace NetworkBackend.Web.Desk.Responses;
@@ -13,17 +14,21 @@ namespace NetworkBackend.Web.Desk.Responses;
 internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, FindingQuestions questions)
     : IDeskSection
 {
-    private const string Text = "/desk/{organisation}/svar/{id}";
-
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("comment", "POST", Text + "/del/{del}/kommentar", Role.Editor, With<ConsultationId>(Comment))
+            new("comment", "POST", ResponseLinks.Route.Comment("{del}"), Role.Editor, With<ConsultationId>(Comment))
             {
-                Buttons = ["ferdig"],
+                Buttons = [DiscussionButtons.Resolve],
             },
-            new("decideAmendment", "POST", Text + "/endring/{endring}", Role.Editor, With<ConsultationId>(Decide))
+            new(
+                "decideAmendment",
+                "POST",
+                ResponseLinks.Route.Amendment("{endring}"),
+                Role.Editor,
+                With<ConsultationId>(Decide)
+            )
             {
-                Buttons = ["godta", "avvis", "pa-nytt"],
+                Buttons = [DiscussionButtons.Accept, DiscussionButtons.Reject, DiscussionButtons.Renew],
             },
         ];
 
@@ -35,9 +40,19 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
         var words = request.TextOrNull("kommentar", CommandTextLimits.Comment);
         var said = (request.Button, request.Number("trad")) switch
         {
-            ("ferdig", { } thread) when words is null => await text.ResolveThread(command, thread, cancellation),
+            (DiscussionButtons.Resolve, { } thread) when words is null => await text.ResolveThread(
+                command,
+                thread,
+                cancellation
+            ),
             _ when words is null => null,
-            ("ferdig", { } thread) => await text.ConcludeThread(command, section, thread, words, cancellation),
+            (DiscussionButtons.Resolve, { } thread) => await text.ConcludeThread(
+                command,
+                section,
+                thread,
+                words,
+                cancellation
+            ),
             (_, var thread) => await text.Comment(command, section, thread, words, cancellation),
         };
         if (said?.Refusal is { } refusal)
@@ -45,7 +60,7 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
             return await page.Show(request.With(refusal), cancellation);
         }
 
-        return DeskResponse.To($"{JointTextPage.AddressOf(request, id)}#kommentarer") with
+        return DeskResponse.To(request.At.Links.Response(id).Discussion) with
         {
             HasSaved = true,
         };
@@ -55,7 +70,7 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
     {
         var text = grains.Consultation(id);
         var amendment = request.NumberInPath("endring") ?? 0;
-        if (request.Button == "godta")
+        if (request.Button == DiscussionButtons.Accept)
         {
             return await Accept(request, id, amendment, cancellation);
         }
@@ -64,11 +79,11 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
         var read = request.Number("lest") ?? 0;
         var decided = request.Button switch
         {
-            "pa-nytt" => await text.RenewAmendment(request.Command(), amendment, read, cancellation),
-            "avvis" => await text.RejectAmendment(request.Command(), amendment, reason, cancellation),
+            DiscussionButtons.Renew => await text.RenewAmendment(request.Command(), amendment, read, cancellation),
+            DiscussionButtons.Reject => await text.RejectAmendment(request.Command(), amendment, reason, cancellation),
             _ => request.At.Words.UnknownButton,
         };
-        var done = request.Button == "pa-nytt" ? "foreslatt" : "lagret";
+        var done = request.Button == DiscussionButtons.Renew ? ResponseMessages.Suggested : SharedMessages.Saved;
         return await page.After(request, id, decided.Refusal, done, cancellation);
     }
 
@@ -81,7 +96,7 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
     {
         if (request.Has(PersonalDataQuestion.Correct))
         {
-            return DeskResponse.To($"{JointTextPage.AddressOf(request, id)}#kommentarer");
+            return DeskResponse.To(request.At.Links.Response(id).Discussion);
         }
 
         var text = grains.Consultation(id);
@@ -100,7 +115,7 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
             return question;
         }
 
-        return await page.After(request, id, accepted.Refusal, "lagret", cancellation);
+        return await page.After(request, id, accepted.Refusal, SharedMessages.Saved, cancellation);
     }
 
     private async Task<DeskResponse?> AskAboutResult(

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Updates;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
@@ -15,8 +16,8 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
     public ImmutableArray<DeskPage> Pages =>
     [
         new(
-            "eraseInJointText", "POST", "/desk/{organisation}/svar/{id}/slett", Role.Editor, With<ConsultationId>(Erase))
-            { Buttons = ["slett"] },
+            "eraseInJointText", "POST", ResponseLinks.Route.Erase, Role.Editor, With<ConsultationId>(Erase))
+            { Buttons = [DeskButtons.Erase] },
     ];
 
     /// <summary>The value of a part in the form.</summary>
@@ -33,7 +34,7 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
         var text = grains.Consultation(id);
         var parts = await text.Parts(request.By, words: "", cancellation);
         var chosen = parts.FirstOrDefault(it => KeyOf(it) == request.Text("hva"));
-        if (request.Button != "slett" || chosen?.Erasure is not { } erasure)
+        if (request.Button != DeskButtons.Erase || chosen?.Erasure is not { } erasure)
         {
             return await page.Show(request.With(request.At.Words.ChooseWhatToErase), cancellation);
         }
@@ -47,7 +48,8 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
             },
             cancellation
         );
-        var done = chosen.Kind == TextPartKind.Statement ? "uttalelse-slettet" : "tekstdel-slettet";
+        var done =
+            chosen.Kind == TextPartKind.Statement ? ResponseMessages.StatementErased : ResponseMessages.PartErased;
         return await page.After(request, id, refusal, done, cancellation);
     }
 

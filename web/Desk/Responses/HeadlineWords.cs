@@ -15,11 +15,11 @@ internal static class HeadlineWords
             "Overskriften eller avisen er endret siden dere svarte.",
             "Overskrifta eller avisa er endra sidan de svara.",
             "The headline or the newspaper has changed since you answered."];
-        public string HearingIsSigned => words[
+        public string ConsultationIsSigned => words[
             "Endrer dere hva høringen gjelder, hvem som spør eller saksnummeret, må alle svare på nytt. Et tomt saksnummer kan dere fylle ut.",
             "Endrar de kva høyringa gjeld, kven som spør eller saksnummeret, må alle svare på nytt. Eit tomt saksnummer kan de fylle ut.",
             "If you change what the consultation is about, who asks or the reference, everybody answers again. You can fill in an empty reference."];
-        public string HearingHasChanged => words[
+        public string ConsultationHasChanged => words[
             "Tittelen, mottakeren eller saksnummeret er endret siden dere svarte.",
             "Tittelen, mottakaren eller saksnummeret er endra sidan de svara.",
             "The title, the recipient or the reference has changed since you answered."];

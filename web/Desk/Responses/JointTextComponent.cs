@@ -8,7 +8,7 @@ public abstract class JointTextComponent : DeskPageOf<ManageResponseModel>
 {
     protected ResponseView Response => Model.Response!;
 
-    protected string Here => $"{At.Home}/svar/{Model.Hearing.Id}";
+    private protected ResponseLinks Here => At.Links.Response(Model.Consultation.Id);
 
     protected bool MayDiscuss => Response.Allows(ResponseAction.Discuss);
 

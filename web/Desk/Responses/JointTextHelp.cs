@@ -36,9 +36,9 @@ internal static class JointTextHelp
                     "Skrive ein kronikk saman",
                     "Write an op-ed together"],
                 words[
-                    $"Velg **{opEd.NewHearing}**. Spør og svar som i et høringssvar. Datoen er bare et mål.",
-                    $"Vel **{opEd.NewHearing}**. Spør og svar som i eit høyringssvar. Datoen er berre eit mål.",
-                    $"Choose **{opEd.NewHearing}**. Ask and answer as for a response. The date is only an aim."],
+                    $"Velg **{opEd.NewConsultation}**. Spør og svar som i et høringssvar. Datoen er bare et mål.",
+                    $"Vel **{opEd.NewConsultation}**. Spør og svar som i eit høyringssvar. Datoen er berre eit mål.",
+                    $"Choose **{opEd.NewConsultation}**. Ask and answer as for a response. The date is only an aim."],
                 words[
                     $"Send Word-fila til avisen selv. Kronikken blir offentlig her når dere velger **{opEd.Submit}**.",
                     $"Send Word-fila til avisa sjølve. Kronikken blir offentleg her når de vel **{opEd.Submit}**.",
@@ -48,9 +48,9 @@ internal static class JointTextHelp
                     "Førebu ei munnleg høyring",
                     "Prepare for an oral hearing"],
                 words[
-                    $"Åpne høringen, eller velg **{oral.NewHearing}**. Dere må selv be om å få delta.",
-                    $"Opne høyringa, eller vel **{oral.NewHearing}**. De må sjølve be om å få delta.",
-                    $"Open the hearing, or choose **{oral.NewHearing}**. You have to ask to take part yourselves."],
+                    $"Åpne høringen, eller velg **{oral.NewConsultation}**. Dere må selv be om å få delta.",
+                    $"Opne høyringa, eller vel **{oral.NewConsultation}**. De må sjølve be om å få delta.",
+                    $"Open the hearing, or choose **{oral.NewConsultation}**. You have to ask to take part yourselves."],
                 words[
                     $"Svar på **{words.WhoSpeaks}** Skriv og signer notatet, og velg **{oral.Submit}**. Får høringen ny tid, får alle beskjed.",
                     $"Svar på **{words.WhoSpeaks}** Skriv og signer notatet, og vel **{oral.Submit}**. Får høyringa ny tid, får alle beskjed.",

@@ -5,6 +5,7 @@ using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Versions;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Responses;
@@ -14,8 +15,6 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
 {
     private const int AtOnce = 100;
 
-    public static string AddressOf(DeskRequest request, ConsultationId id) => $"{request.At.Home}/svar/{id}";
-
     public async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
         if (request.Id<ConsultationId>() is not { } id)
@@ -24,15 +23,15 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         }
 
         var text = grains.Consultation(id);
-        if ((await text.Get(request.By, cancellation)).Value is not { } hearing)
+        if ((await text.Get(request.By, cancellation)).Value is not { } consultation)
         {
             return request.ToSection();
         }
 
         var response = (await text.Response(request.By, cancellation)).Value;
         var model = response is null
-            ? await BeforeStart(request, hearing, cancellation)
-            : await WithText(request, hearing, response, cancellation);
+            ? await BeforeStart(request, consultation, cancellation)
+            : await WithText(request, consultation, response, cancellation);
         return await renderer.Desk<ManageResponsePage>(request.At, model);
     }
 
@@ -41,33 +40,33 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         DeskRequest request,
         ConsultationId id,
         Refusal? refusal,
-        string done,
+        DeskMessage done,
         CancellationToken cancellation
     ) =>
         refusal is null
-            ? DeskResponse.To(AddressOf(request, id), done)
+            ? DeskResponse.To(request.At.Links.Response(id), done)
             : await Show(request.With(refusal), cancellation);
 
     private async Task<ManageResponseModel> BeforeStart(
         DeskRequest request,
-        ConsultationView hearing,
+        ConsultationView consultation,
         CancellationToken cancellation
     ) =>
-        new(hearing, Response: null)
+        new(consultation, Response: null)
         {
-            Lead = (await grains.Consultation(hearing.Id).Lead(request.By, cancellation)).Value,
-            Networks = await LabelFields.Choice(request, hearing.Profile, cancellation),
-            Coordinators = hearing.Response is null ? await Coordinators(request, cancellation) : [],
+            Lead = (await grains.Consultation(consultation.Id).Lead(request.By, cancellation)).Value,
+            Networks = await LabelFields.Choice(request, consultation.Profile, cancellation),
+            Coordinators = consultation.Response is null ? await Coordinators(request, cancellation) : [],
         };
 
     private async Task<ManageResponseModel> WithText(
         DeskRequest request,
-        ConsultationView hearing,
+        ConsultationView consultation,
         ResponseView response,
         CancellationToken cancellation
     )
     {
-        var text = grains.Consultation(hearing.Id);
+        var text = grains.Consultation(consultation.Id);
         var waiting = (await text.WaitingFor(request.By, request.Organisation, cancellation)).Value;
         var isSender = response.IfFinished is { IsLeadSender: true } && response.Lead == request.Organisation;
 
@@ -75,7 +74,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         var sections = await Task.WhenAll(
             response.Sections.Select(it => Section(request, text, it.Number, cancellation))
         );
-        return new(hearing, response)
+        return new(consultation, response)
         {
             Sections = [.. sections.OfType<DiscussedSection>()],
             Amendments = await Amendments(request, text, response, cancellation),

@@ -8,13 +8,13 @@ namespace NetworkBackend.Web.Desk.Responses;
 /// <summary>The desk's texts that differ between a response, an op-ed and an oral hearing.</summary>
 internal sealed class KindWords(DeskWords words, JointTextKind kind)
 {
-    public string NewHearing => Pick(
-        words.NewHearing,
+    public string NewConsultation => Pick(
+        words.NewConsultation,
         words["Ny kronikk", "Ny kronikk", "New op-ed"],
         words["Ny muntlig høring", "Ny munnleg høyring", "New oral hearing"]);
 
-    public string NewHearingLead => Pick(
-        words.NewHearingLead,
+    public string NewConsultationLead => Pick(
+        words.NewConsultationLead,
         words[
             "Skriv en kronikk sammen. Bare de som er med, ser den før den står på trykk.",
             "Skriv ein kronikk saman. Berre dei som er med, ser han før han står på trykk.",
@@ -24,13 +24,13 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Skal de i ei munnleg høyring? Bli samde om kva de seier, og kven som har ordet.",
             "Are you going to an oral hearing? Agree on what to say, and on who speaks."]);
 
-    public string CorrectHearing => Pick(
-        words.CorrectHearing,
+    public string CorrectConsultation => Pick(
+        words.CorrectConsultation,
         words[
             "Endre overskrift, avis eller tema",
             "Endre overskrift, avis eller tema",
             "Edit headline, newspaper or topics"],
-        words.CorrectHearing);
+        words.CorrectConsultation);
 
     public string WhatIsItAbout => Pick(
         words.WhatIsItAbout,

@@ -6,9 +6,9 @@ using NetworkBackend.Web.Desk.Networks;
 namespace NetworkBackend.Web.Desk.Responses;
 
 /// <summary>The model of a consultation with its joint text, for the parties.</summary>
-/// <param name="Hearing">The consultation.</param>
+/// <param name="Consultation">The consultation.</param>
 /// <param name="Response">The text; null if there is none that the caller may see.</param>
-public sealed record ManageResponseModel(ConsultationView Hearing, ResponseView? Response)
+public sealed record ManageResponseModel(ConsultationView Consultation, ResponseView? Response)
 {
     public ImmutableArray<DiscussedSection> Sections { get; init; } = [];
 

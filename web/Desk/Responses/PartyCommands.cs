@@ -10,9 +10,6 @@ namespace NetworkBackend.Web.Desk.Responses;
 /// <summary>Turns a button of <see cref="PartiesForm"/> into its command.</summary>
 internal static class PartyCommands
 {
-    public const string Leave = "trekk";
-    public const string TakeOff = "ta-ut";
-
     public static async Task<Refusal?> Send(
         DeskRequest request,
         IConsultationGrain text,
@@ -22,20 +19,24 @@ internal static class PartyCommands
         var command = request.Command();
         return request.Button switch
         {
-            "ta-med" when Chosen(request, "ny-part") is [var party] => (
+            PartyButtons.Add when Chosen(request, "ny-part") is [var party] => (
                 await text.AddParty(command, party, cancellation)
             ).Refusal,
-            "overlat" when Chosen(request, "ny-leder") is [var lead] => (
+            PartyButtons.HandOver when Chosen(request, "ny-leder") is [var lead] => (
                 await text.HandOver(command, lead, cancellation)
             ).Refusal,
-            TakeOff when Chosen(request, "feil-part") is [var party] && party != request.Organisation =>
+            PartyButtons.TakeOff when Chosen(request, "feil-part") is [var party] && party != request.Organisation =>
                 await text.Leave(command, party, cancellation),
-            "ta-med" or "overlat" or TakeOff => DeskWords.Unreadable($"{request.At.Words.ChooseParty}."),
-            "ordet" => (await text.ChooseSpeakers(command, Chosen(request, "ordet"), cancellation)).Refusal,
-            "sett" => (
+            PartyButtons.Add or PartyButtons.HandOver or PartyButtons.TakeOff => DeskWords.Unreadable(
+                $"{request.At.Words.ChooseParty}."
+            ),
+            PartyButtons.ChooseSpeakers => (
+                await text.ChooseSpeakers(command, Chosen(request, "ordet"), cancellation)
+            ).Refusal,
+            PartyButtons.Acknowledge => (
                 await text.SeePartyChanges(command, request.Organisation, request.Number("antall") ?? 0, cancellation)
             ).Refusal,
-            Leave => await text.Leave(command, request.Organisation, cancellation),
+            PartyButtons.Leave => await text.Leave(command, request.Organisation, cancellation),
             _ => request.At.Words.UnknownButton,
         };
     }

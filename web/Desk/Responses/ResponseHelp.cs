@@ -14,11 +14,11 @@ internal static class ResponseHelp
         [
             new(words["Svare på en høring sammen", "Svare på ei høyring saman", "Respond to a consultation together"],
                 words[
-                    $"Åpne en høring, eller velg **{words.NewHearing}**. Lim inn utkastet, velg hvem dere spør, og"
+                    $"Åpne en høring, eller velg **{words.NewConsultation}**. Lim inn utkastet, velg hvem dere spør, og"
                     + $" trykk på **{words.AskForAnswers}**.",
-                    $"Opne ei høyring, eller vel **{words.NewHearing}**. Lim inn utkastet, vel kven de spør, og "
+                    $"Opne ei høyring, eller vel **{words.NewConsultation}**. Lim inn utkastet, vel kven de spør, og "
                     + $"trykk på **{words.AskForAnswers}**.",
-                    $"Open a consultation, or choose **{words.NewHearing}**. Paste the draft, choose who to ask, "
+                    $"Open a consultation, or choose **{words.NewConsultation}**. Paste the draft, choose who to ask, "
                     + $"and press **{words.AskForAnswers}**."],
                 words[
                     $"Har dere ikke noe utkast? Velg **{words.WriteTogetherFirst}**.",

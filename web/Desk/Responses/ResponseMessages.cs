@@ -6,6 +6,60 @@ namespace NetworkBackend.Web.Desk.Responses;
 /// <summary>What the desk says about consultations and joint responses.</summary>
 internal sealed class ResponseMessages : IDeskMessages
 {
+    public static DeskMessage Left { get; } = new(
+        "ute-av-teksten",
+        "Dere har trukket dere. De andre får beskjed.",
+        "De har trekt dykk. Dei andre får beskjed.",
+        "You have left. The others will be told.");
+
+    public static DeskMessage Asked { get; } = new(
+        "tekst-spurt",
+        "De andre er spurt. Husk å svare selv også.",
+        "Dei andre er spurde. Hugs å svare sjølve òg.",
+        "The others have been asked. Remember to answer, too.");
+
+    public static DeskMessage Corrected { get; } = new(
+        "tekst-rettet",
+        "Teksten er rettet. De som svarte på en annen tekst, må svare på nytt.",
+        "Teksten er retta. Dei som svara på ein annan tekst, må svare på nytt.",
+        "The text is corrected. Those who answered another text must answer again.");
+
+    public static DeskMessage PartErased { get; } = new(
+        "tekstdel-slettet",
+        "Det du valgte, er slettet for godt. Gjelder det et navn, så søk etter det en gang til.",
+        "Det du valde, er sletta for godt. Gjeld det eit namn, så søk etter det ein gong til.",
+        "The part that you chose is erased for good. If this is about a name, search for it again.");
+
+    public static DeskMessage StatementErased { get; } = new(
+        "uttalelse-slettet",
+        "Ordene deres er slettet for godt. Teksten, og om de sa ja eller nei, står igjen.",
+        "Orda deira er sletta for godt. Teksten, og om dei sa ja eller nei, står att.",
+        "Their words are erased for good. The text remains, and so does their yes or no.");
+
+    public static DeskMessage HeadlineErased { get; } = new(
+        "overskrift-slettet",
+        "Overskriften er slettet for godt. Teksten står igjen.",
+        "Overskrifta er sletta for godt. Teksten står att.",
+        "The headline is erased for good. The text remains.");
+
+    public static DeskMessage Answered { get; } =
+        new("svart", "Svaret er gitt.", "Svaret er gitt.", "Your answer is recorded.");
+
+    public static DeskMessage SectionMoved { get; } =
+        new("del-flyttet", "Delen er flyttet.", "Delen er flytta.", "The section is moved.");
+
+    public static DeskMessage SectionDeleted { get; } = new(
+        "del-slettet",
+        "Delen er slettet. Du kan hente den tilbake nederst i listen.",
+        "Delen er sletta. Du kan hente han tilbake nedst i lista.",
+        "The section is deleted. You can bring it back at the bottom of the list.");
+
+    public static DeskMessage Suggested { get; } = new(
+        "foreslatt",
+        "Forslaget er sendt. Alle som er med, kan lese det.",
+        "Forslaget er sendt. Alle som er med, kan lese det.",
+        "The suggestion is sent. Everybody who takes part can read it.");
+
     public ImmutableArray<DeskMessage> Tasks =>
     [
         new(
@@ -78,52 +132,6 @@ internal sealed class ResponseMessages : IDeskMessages
             "Vil dere svare på denne høringen?",
             "Vil de svare på denne høyringa?",
             "Will you respond to this consultation?"),
-    ];
-
-    public ImmutableArray<DeskMessage> Done =>
-    [
-        new(
-            "ute-av-teksten",
-            "Dere har trukket dere. De andre får beskjed.",
-            "De har trekt dykk. Dei andre får beskjed.",
-            "You have left. The others will be told."),
-        new(
-            "tekst-spurt",
-            "De andre er spurt. Husk å svare selv også.",
-            "Dei andre er spurde. Hugs å svare sjølve òg.",
-            "The others have been asked. Remember to answer, too."),
-        new(
-            "tekst-rettet",
-            "Teksten er rettet. De som svarte på en annen tekst, må svare på nytt.",
-            "Teksten er retta. Dei som svara på ein annan tekst, må svare på nytt.",
-            "The text is corrected. Those who answered another text must answer again."),
-        new(
-            "tekstdel-slettet",
-            "Det du valgte, er slettet for godt. Gjelder det et navn, så søk etter det en gang til.",
-            "Det du valde, er sletta for godt. Gjeld det eit namn, så søk etter det ein gong til.",
-            "The part that you chose is erased for good. If this is about a name, search for it again."),
-        new(
-            "uttalelse-slettet",
-            "Ordene deres er slettet for godt. Teksten, og om de sa ja eller nei, står igjen.",
-            "Orda deira er sletta for godt. Teksten, og om dei sa ja eller nei, står att.",
-            "Their words are erased for good. The text remains, and so does their yes or no."),
-        new(
-            "overskrift-slettet",
-            "Overskriften er slettet for godt. Teksten står igjen.",
-            "Overskrifta er sletta for godt. Teksten står att.",
-            "The headline is erased for good. The text remains."),
-        new("svart", "Svaret er gitt.", "Svaret er gitt.", "Your answer is recorded."),
-        new("del-flyttet", "Delen er flyttet.", "Delen er flytta.", "The section is moved."),
-        new(
-            "del-slettet",
-            "Delen er slettet. Du kan hente den tilbake nederst i listen.",
-            "Delen er sletta. Du kan hente han tilbake nedst i lista.",
-            "The section is deleted. You can bring it back at the bottom of the list."),
-        new(
-            "foreslatt",
-            "Forslaget er sendt. Alle som er med, kan lese det.",
-            "Forslaget er sendt. Alle som er med, kan lese det.",
-            "The suggestion is sent. Everybody who takes part can read it."),
     ];
 
     public ImmutableArray<DeskMessage> Refusals =>

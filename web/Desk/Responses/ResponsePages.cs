@@ -22,20 +22,20 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("responsePage", "GET", "/desk/{organisation}/svar/{id}", Role.Reader, Show),
-        new("responseLetter", "GET", "/desk/{organisation}/svar/{id}/brev", Role.Reader, Letter),
-        new("arrangeSections", "POST", "/desk/{organisation}/svar/{id}/deler", Role.Editor, Arrange)
-            { Buttons = ["opp", "ned", "slett", "hent"] },
-        new("responseFile", "GET", "/desk/{organisation}/svar/{id}/svar.docx", Role.Reader, With<ConsultationId>(File)),
-        new("moveResponse", "POST", "/desk/{organisation}/svar/{id}/trinn", Role.Editor, With<ConsultationId>(Move))
-            { Buttons = ["ikke", "likevel", "nok", "las", "signering", "apne", "forkast-fil", "gi-opp", "lukk", "slett-overskrift"] },
-        new("changeParties", "POST", "/desk/{organisation}/svar/{id}/parter", Role.Editor, With<ConsultationId>(ChangeParties))
-            { Buttons = ["ta-med", "overlat", "ordet", "sett", PartyCommands.Leave, PartyCommands.TakeOff] },
-        new("changePlan", "POST", "/desk/{organisation}/svar/{id}/datoer", Role.Editor, ChangePlan),
-        new("confirmFinding", "POST", "/desk/{organisation}/svar/{id}/funn/{finding}", Role.Editor, ConfirmFinding),
-        new("submitResponse", "POST", "/desk/{organisation}/svar/{id}/send", Role.Editor, Submit),
-        new("keepReceipt", "POST", "/desk/{organisation}/svar/{id}/kvittering", Role.Editor, KeepReceipt)
-            { Publishes = Public, Buttons = ["sendt"] },
+        new("responsePage", "GET", ResponseLinks.Route, Role.Reader, Show),
+        new("responseLetter", "GET", ResponseLinks.Route.Letter, Role.Reader, Letter),
+        new("arrangeSections", "POST", ResponseLinks.Route.Sections, Role.Editor, Arrange)
+            { Buttons = [SectionButtons.MoveUp, SectionButtons.MoveDown, SectionButtons.Delete, SectionButtons.Restore] },
+        new("responseFile", "GET", ResponseLinks.Route.WordFile, Role.Reader, With<ConsultationId>(File)),
+        new("moveResponse", "POST", ResponseLinks.Route.Step, Role.Editor, With<ConsultationId>(Move))
+            { Buttons = ResponseButtons.Steps },
+        new("changeParties", "POST", ResponseLinks.Route.Parties, Role.Editor, With<ConsultationId>(ChangeParties))
+            { Buttons = PartyButtons.All },
+        new("changePlan", "POST", ResponseLinks.Route.Dates, Role.Editor, ChangePlan),
+        new("confirmFinding", "POST", ResponseLinks.Route.Finding(new("{finding}")), Role.Editor, ConfirmFinding),
+        new("submitResponse", "POST", ResponseLinks.Route.Submit, Role.Editor, Submit),
+        new("keepReceipt", "POST", ResponseLinks.Route.Receipt, Role.Editor, KeepReceipt)
+            { Publishes = Public, Buttons = [ResponseButtons.MarkSent] },
     ];
 
     private Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
@@ -50,33 +50,38 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             || (await grains.Consultation(id).Response(request.By, cancellation)).Value is not { } response
         )
         {
-            return DeskResponse.To($"{request.At.Home}/svar");
+            return DeskResponse.To(request.At.Links.Responses);
         }
 
-        var consultation = grains.Consultation(id);
+        var grain = grains.Consultation(id);
         var numbers = response.Sections.Select(one => one.Number).ToList();
         var place = numbers.IndexOf(section);
         var arranged = request.Button switch
         {
-            "slett" => await consultation.DeleteSection(request.Command(), section, cancellation),
-            "opp" when place > 0 => await consultation.MoveSection(
+            SectionButtons.Delete => await grain.DeleteSection(request.Command(), section, cancellation),
+            SectionButtons.MoveUp when place > 0 => await grain.MoveSection(
                 request.Command(),
                 section,
                 numbers[place - 1],
                 cancellation
             ),
-            "ned" when place >= 0 => await consultation.MoveSection(
+            SectionButtons.MoveDown when place >= 0 => await grain.MoveSection(
                 request.Command(),
                 section,
                 place + 2 < numbers.Count ? numbers[place + 2] : null,
                 cancellation
             ),
-            "hent" => await consultation.MoveSection(request.Command(), section, null, cancellation),
-            "opp" => response,
+            SectionButtons.Restore => await grain.MoveSection(request.Command(), section, null, cancellation),
+            SectionButtons.MoveUp => response,
             _ => request.At.Words.UnknownButton,
         };
         return arranged.Succeeded
-            ? DeskResponse.To($"{request.At.Home}/svar/{id}", request.Button == "slett" ? "del-slettet" : "del-flyttet")
+            ? DeskResponse.To(
+                request.At.Links.Response(id),
+                request.Button == SectionButtons.Delete
+                    ? ResponseMessages.SectionDeleted
+                    : ResponseMessages.SectionMoved
+            )
             : await Show(request.With(arranged.Refusal), cancellation);
     }
 
@@ -87,8 +92,8 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     )
     {
         var refusal = await PartyCommands.Send(request, grains.Consultation(id), cancellation);
-        return refusal is null && request.Button == PartyCommands.Leave
-            ? DeskResponse.To($"{request.At.Home}/svar", "ute-av-teksten")
+        return refusal is null && request.Button == PartyButtons.Leave
+            ? DeskResponse.To(request.At.Links.Responses, ResponseMessages.Left)
             : await After(request, id, refusal, cancellation);
     }
 
@@ -96,23 +101,23 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     private Task<DeskResponse> ChangePlan(DeskRequest request, CancellationToken cancellation) =>
         Step(
             request,
-            async consultation =>
+            async grain =>
             {
-                var found = await consultation.Get(request.By, cancellation);
-                if (found.Value is not { } hearing)
+                var found = await grain.Get(request.By, cancellation);
+                if (found.Value is not { } consultation)
                 {
                     return found.Refusal;
                 }
 
-                var deadline = DateOnly.FromDateTime(NorwegianDates.Local(hearing.ReadyBy));
+                var deadline = DateOnly.FromDateTime(NorwegianDates.Local(consultation.ReadyBy));
                 var rule = new PlanRule(
-                    Days("lases", hearing.Rule.DraftFreezeDays),
-                    Days("endringer", hearing.Rule.CommentStopDays),
-                    Days("signering", hearing.Rule.SignOffStopDays),
-                    hearing.Rule.ReminderDays
+                    Days("lases", consultation.Rule.DraftFreezeDays),
+                    Days("endringer", consultation.Rule.CommentStopDays),
+                    Days("signering", consultation.Rule.SignOffStopDays),
+                    consultation.Rule.ReminderDays
                 );
                 return (
-                    await consultation.Change(
+                    await grain.Change(
                         request.Command(),
                         null,
                         new(
@@ -145,7 +150,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     /// <summary>Takes the step that the button names. Freezing and signing may lead to a question about personal data first.</summary>
     private async Task<DeskResponse> Move(DeskRequest request, ConsultationId id, CancellationToken cancellation)
     {
-        if (request.Button is not ("las" or "signering"))
+        if (request.Button is not (ResponseButtons.Lock or ResponseButtons.BeginSigning))
         {
             return await Take(request, cancellation);
         }
@@ -161,7 +166,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         }
 
         ReviewedStep step = new(
-            request.Button == "las" ? LockingStep.Freeze : LockingStep.BeginSigning,
+            request.Button == ResponseButtons.Lock ? LockingStep.Freeze : LockingStep.BeginSigning,
             FindingQuestions.ConfirmedIn(request)
         );
         var refusal = (await grains.Consultation(id).Advance(request.Command(), step, cancellation)).Refusal;
@@ -173,30 +178,30 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     private Task<DeskResponse> Take(DeskRequest request, CancellationToken cancellation) =>
         Step(
             request,
-            async consultation =>
+            async grain =>
                 request.Button switch
                 {
-                    "ikke" => (
-                        await consultation.Decline(request.Command(), request.Organisation, cancellation)
+                    ResponseButtons.Decline => (
+                        await grain.Decline(request.Command(), request.Organisation, cancellation)
                     ).Refusal,
-                    "likevel" => (
-                        await consultation.Reconsider(request.Command(), request.Organisation, cancellation)
+                    ResponseButtons.AnswerAfterAll => (
+                        await grain.Reconsider(request.Command(), request.Organisation, cancellation)
                     ).Refusal,
-                    "slett-overskrift" => (
-                        await consultation.Redact(request.Command(), HeadlineRedaction(request), cancellation)
+                    ResponseButtons.EraseHeadline => (
+                        await grain.Redact(request.Command(), HeadlineRedaction(request), cancellation)
                     ).Refusal,
-                    "lukk" => (await consultation.Close(request.Command(), cancellation)).Refusal,
-                    "nok" => (await consultation.EndSigning(request.Command(), cancellation)).Refusal,
-                    "apne" => (
-                        await consultation.Reopen(
+                    ResponseButtons.Close => (await grain.Close(request.Command(), cancellation)).Refusal,
+                    ResponseButtons.EndSigning => (await grain.EndSigning(request.Command(), cancellation)).Refusal,
+                    ResponseButtons.Reopen => (
+                        await grain.Reopen(
                             request.Command(),
                             request.Line("grunn", CommandTextLimits.ResponseReason),
                             cancellation
                         )
                     ).Refusal,
-                    "forkast-fil" => (await consultation.DiscardFile(request.Command(), cancellation)).Refusal,
-                    "gi-opp" => (
-                        await consultation.Abandon(
+                    ResponseButtons.DiscardFile => (await grain.DiscardFile(request.Command(), cancellation)).Refusal,
+                    ResponseButtons.Abandon => (
+                        await grain.Abandon(
                             request.Command(),
                             request.Line("grunn", CommandTextLimits.ResponseReason),
                             cancellation
@@ -217,13 +222,13 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         CancellationToken cancellation
     )
     {
-        var consultation = grains.Consultation(id);
-        var findings = (await consultation.Findings(request.By, false, 0, AtOnce, cancellation))
+        var grain = grains.Consultation(id);
+        var findings = (await grain.Findings(request.By, false, 0, AtOnce, cancellation))
             .OrEmpty()
             .RemoveAll(one => one.Section is null);
         if (
             findings is not [{ Section: { } first }, ..]
-            || (await consultation.Response(request.By, cancellation)).Value is not { } response
+            || (await grain.Response(request.By, cancellation)).Value is not { } response
         )
         {
             return null;
@@ -262,26 +267,23 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     }
 
     private static string SectionIn(DeskRequest request, ConsultationId id, int section) =>
-        string.Create(CultureInfo.InvariantCulture, $"{request.At.Home}/svar/{id}/del/{section}");
+        request.At.Links.Response(id).Section(section);
 
     /// <summary>Confirms that a finding may be published.</summary>
     private async Task<DeskResponse> ConfirmFinding(DeskRequest request, CancellationToken cancellation)
     {
         var shown = await Step(
             request,
-            async consultation =>
+            async grain =>
                 request.Id<FindingId>("finding") is { } finding
-                    ? (await consultation.ConfirmFinding(request.Command(), finding, cancellation)).Refusal
+                    ? (await grain.ConfirmFinding(request.Command(), finding, cancellation)).Refusal
                     : null,
             cancellation
         );
         return shown.RedirectTo is not null && request.Number("del") is { } section
             ? DeskResponse.To(
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{request.At.Home}/svar/{request.Values["id"]}/del/{section}"
-                ),
-                "lagret"
+                request.At.Links.Response(new(request.Values["id"])).Section(section),
+                SharedMessages.Saved
             )
             : shown;
     }
@@ -290,14 +292,14 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     private Task<DeskResponse> Submit(DeskRequest request, CancellationToken cancellation) =>
         Step(
             request,
-            async consultation =>
+            async grain =>
             {
                 if (request.HasImpossibleEmail("epost"))
                 {
                     return DeskWords.Unreadable(request.At.Words.WriteWholeAddress);
                 }
 
-                var found = await consultation.Get(request.By, cancellation);
+                var found = await grain.Get(request.By, cancellation);
                 if (found.Value?.Profile is not { } profile)
                 {
                     return found.Refusal;
@@ -323,7 +325,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                     OnlyFixesFile = profile.Kind != JointTextKind.OpEd,
                     Previewed = request.LineOrNull("sett"),
                 };
-                return (await consultation.Submit(request.Command(), submission, cancellation)).Refusal;
+                return (await grain.Submit(request.Command(), submission, cancellation)).Refusal;
             },
             cancellation
         );
@@ -332,7 +334,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     private Task<DeskResponse> KeepReceipt(DeskRequest request, CancellationToken cancellation) =>
         Step(
             request,
-            async consultation =>
+            async grain =>
             {
                 var points =
                     from field in request.Form.Keys
@@ -356,11 +358,11 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                 )
                 {
                     Outcome = PublicForm.FieldsOf(request, "punkt-").Any() ? [.. points] : null,
-                    SentAt = request.Button == "sendt" ? request.At.Site.Now : null,
+                    SentAt = request.Button == ResponseButtons.MarkSent ? request.At.Site.Now : null,
                     SentFile = request.LineOrNull("filhash") is { } hash ? new FileHash(hash) : null,
                     ErasesEarlier = request.ErasesEarlier,
                 };
-                return (await consultation.ChangeSubmission(request.Command(), null, change, cancellation)).Refusal;
+                return (await grain.ChangeSubmission(request.Command(), null, change, cancellation)).Refusal;
             },
             cancellation
         );
@@ -377,15 +379,15 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             {
                 FileName = $"{SiteLinks.Slug(file.Value.Title)}.docx",
             }
-            : DeskResponse.To($"{request.At.Home}/svar");
+            : DeskResponse.To(request.At.Links.Responses);
     }
 
     /// <summary>Returns the response as a page that prints as a letter.</summary>
     private async Task<DeskResponse> Letter(DeskRequest request, CancellationToken cancellation) =>
         request.Id<ConsultationId>() is { } id
         && (await grains.Consultation(id).Export(request.By, ResponseFormat.Html, cancellation)).Value is { } file
-            ? DeskResponse.ToPrint([file.Content], $"{request.At.Home}/svar/{id}", request.At.Words)
-            : DeskResponse.To($"{request.At.Home}/svar");
+            ? DeskResponse.ToPrint([file.Content], request.At.Links.Response(id), request.At.Words)
+            : DeskResponse.To(request.At.Links.Responses);
 
     private async Task<DeskResponse> Step(
         DeskRequest request,
@@ -406,7 +408,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             request,
             id,
             refusal,
-            request.Button == "slett-overskrift" ? "overskrift-slettet" : "lagret",
+            request.Button == ResponseButtons.EraseHeadline ? ResponseMessages.HeadlineErased : SharedMessages.Saved,
             cancellation
         );
 

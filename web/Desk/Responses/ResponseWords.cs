@@ -34,7 +34,7 @@ internal static class ResponseWords
             "Only those who take part see the op-ed before it is printed. It names only those who sign."];
         public string TheseTakePart => words["Disse er med", "Desse er med", "Participating organisations"];
         public string WhoAnswered => words["Hvem har svart", "Kven har svara", "Who has answered"];
-        public string TheHearing => words["Høringen", "Høyringa", "The consultation"];
+        public string TheConsultation => words["Høringen", "Høyringa", "The consultation"];
         public string WhatIsItAbout => words[
             "Hva er det høring om?", "Kva er det høyring om?", "What is the consultation about?"];
         public string WhoAsks => words["Hvem spør?", "Kven spør?", "Who is asking?"];
@@ -42,7 +42,7 @@ internal static class ResponseWords
             "Saksnummer hos avsenderen, hvis det finnes",
             "Saksnummer hos avsendaren, om det finst",
             "Their reference number, if there is one"];
-        public string HearingAddress => words["Lenke til høringen", "Lenke til høyringa", "Link to the consultation"];
+        public string ConsultationAddress => words["Lenke til høringen", "Lenke til høyringa", "Link to the consultation"];
         public string QuestionsAsked => words[
             "Hvilke spørsmål stilles? Ett på hver linje",
             "Kva spørsmål blir stilte? Eitt på kvar linje",
@@ -113,7 +113,7 @@ internal static class ResponseWords
             "Brevet mangler adressen deres. Skriv den i",
             "Brevet manglar adressa dykkar. Skriv ho i",
             "The letter lacks your address. Enter it under"];
-        public string CorrectHearing => words["Rett høringen", "Rett høyringa", "Edit the consultation"];
+        public string CorrectConsultation => words["Rett høringen", "Rett høyringa", "Edit the consultation"];
         public string NewSection => words["Ny del", "Ny del", "New section"];
         public string AsWordFile => words["Last ned som Word-fil", "Last ned som Word-fil", "Download as a Word file"];
         public string PersonalData => words[
@@ -197,16 +197,16 @@ internal static class ResponseWords
         };
 
         /// <summary>Returns the progress of sign-off, e.g. "3 av 5 har signert, 2 dager igjen"; empty outside of it.</summary>
-        public string HowFar(ConsultationView hearing) =>
-            hearing is { Response: ResponseState.Signing or ResponseState.Ready, Forecast: { Signatures: { } signatures } forecast }
+        public string HowFar(ConsultationView consultation) =>
+            consultation is { Response: ResponseState.Signing or ResponseState.Ready, Forecast: { Signatures: { } signatures } forecast }
                 ? $"{signatures} {words["av", "av", "of"]} {forecast.Centres} {words["har signert", "har signert", "signed"]}"
-                    + (HasCountdown(hearing) ? $", {words.DaysLeft(forecast.DaysLeft)}." : ".")
+                    + (HasCountdown(consultation) ? $", {words.DaysLeft(forecast.DaysLeft)}." : ".")
                 : "";
     }
 
     /// <summary>The days until the end of the sign-off would mislead if written notes are due before it.</summary>
-    private static bool HasCountdown(ConsultationView hearing) =>
-        hearing is { Response: ResponseState.Signing, State: ConsultationState.Open }
-        && hearing.Profile.Kind != JointTextKind.OpEd
-        && (hearing.Profile.NotesDue is null || hearing.Profile.NotesDue >= hearing.Plan.SignOffStop);
+    private static bool HasCountdown(ConsultationView consultation) =>
+        consultation is { Response: ResponseState.Signing, State: ConsultationState.Open }
+        && consultation.Profile.Kind != JointTextKind.OpEd
+        && (consultation.Profile.NotesDue is null || consultation.Profile.NotesDue >= consultation.Plan.SignOffStop);
 }

@@ -7,17 +7,22 @@ using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Updates;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
 namespace NetworkBackend.Web.Desk.Responses;
 
 /// <summary>The model of a section's page.</summary>
-/// <param name="Hearing">The consultation.</param>
+/// <param name="Consultation">The consultation.</param>
 /// <param name="Number">The section's number.</param>
 /// <param name="Section">The stored section; null for a new one.</param>
-public sealed record SectionModel(ConsultationView Hearing, ResponseView Response, int Number, SectionView? Section)
-    : IFormModel<SectionText>
+public sealed record SectionModel(
+    ConsultationView Consultation,
+    ResponseView Response,
+    int Number,
+    SectionView? Section
+) : IFormModel<SectionText>
 {
     /// <summary>Its fields; see <see cref="WithForm"/>.</summary>
     public Form<SectionText> Form { get; private init; } = null!;
@@ -58,7 +63,7 @@ public sealed record SectionModel(ConsultationView Hearing, ResponseView Respons
         {
             Version = Section?.Section.Version ?? 0,
             VersionName = "fra-versjon",
-            History = new(SectionVersions.Name, Hearing.Id.Value, $"{Number}"),
+            History = new(SectionVersions.Name, Consultation.Id.Value, $"{Number}"),
         };
         form.Text(SectionTextFields.Title, at.Words.Title, "tittel-del", it => MayWrite ? it : null)
             .Text(SectionTextFields.Text, at.Words.Text, SectionPages.TextField, it =>
@@ -100,17 +105,18 @@ internal sealed class SectionPages(
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("sectionPage", "GET", "/desk/{organisation}/svar/{id}/del/{del}", Role.Reader, renderer.Shows<SectionPage, SectionModel>(Find)),
-        new("saveSection", "POST", "/desk/{organisation}/svar/{id}/del/{del}", Role.Editor, Save) { Buttons = ["sett", "foresla", "slett"] },
+        new("sectionPage", "GET", ResponseLinks.Route.Section("{del}"), Role.Reader, renderer.Shows<SectionPage, SectionModel>(Find)),
+        new("saveSection", "POST", ResponseLinks.Route.Section("{del}"), Role.Editor, Save)
+            { Buttons = [SectionButtons.Acknowledge, SectionButtons.Suggest, DeskButtons.Erase] },
     ];
 
     private Task<DeskResponse> Save(DeskRequest request, CancellationToken cancellation) =>
         (
             request.Button switch
             {
-                "sett" => With<SectionModel>(Find, SeeReplaced),
-                "foresla" => With<SectionModel>(Find, Propose),
-                "slett" => With<SectionModel>(Find, Erase),
+                SectionButtons.Acknowledge => With<SectionModel>(Find, SeeReplaced),
+                SectionButtons.Suggest => With<SectionModel>(Find, Propose),
+                DeskButtons.Erase => With<SectionModel>(Find, Erase),
                 _ => editor.Saves<SectionPage, SectionModel>(Find, Write),
             }
         )(request, cancellation);
@@ -125,26 +131,22 @@ internal sealed class SectionPages(
             Replaces = FormMerge.KeepsOwn(request, TextField),
             Confirmed = FindingQuestions.ConfirmedIn(request),
         };
-        var consultation = grains.Consultation(shown.Hearing.Id);
-        var saved = await consultation.WriteSection(
-            request.Command(),
-            shown.Number,
-            (int)edit.Expected,
-            text,
-            cancellation
-        );
+        var grain = grains.Consultation(shown.Consultation.Id);
+        var saved = await grain.WriteSection(request.Command(), shown.Number, (int)edit.Expected, text, cancellation);
         if (saved.Refusal?.Code == "response.findings_open")
         {
-            var found = await consultation.FindingsInSection(request.By, shown.Number, text, cancellation);
+            var found = await grain.FindingsInSection(request.By, shown.Number, text, cancellation);
             if (await questions.Ask(request, found) is { } question)
             {
                 return question;
             }
         }
 
-        var next = shown.Response.IsAsking ? JointTextPage.AddressOf(request, shown.Hearing.Id) : request.Path;
+        var next = shown.Response.IsAsking ? request.At.Links.Response(shown.Consultation.Id) : request.Path;
         var isCorrection = shown.Response.IsAsking && saved.Value?.Section.Hash != shown.Section?.Section.Hash;
-        return saved.Select(_ => DeskResponse.To(next, isCorrection ? "tekst-rettet" : "lagret"));
+        return saved.Select(_ =>
+            DeskResponse.To(next, isCorrection ? ResponseMessages.Corrected : SharedMessages.Saved)
+        );
     }
 
     /// <summary>Erases a comment, or else the earlier versions of the section.</summary>
@@ -155,14 +157,16 @@ internal sealed class SectionPages(
                 ? (ResponsePart.Comment, request.Number("hva") ?? 0)
                 : (ResponsePart.Section, shown.Number);
         var erased = await grains
-            .Consultation(shown.Hearing.Id)
+            .Consultation(shown.Consultation.Id)
             .Redact(
                 request.Command(),
                 new(part, number, Version: null, Centre: null, request.At.Words.ErasedByCentre),
                 cancellation
             );
-        var next = part == ResponsePart.Comment ? JointTextPage.AddressOf(request, shown.Hearing.Id) : request.Path;
-        return erased.Succeeded ? DeskResponse.To(next, "slettet") : await Page(request.At.With(erased.Refusal), shown);
+        var next = part == ResponsePart.Comment ? request.At.Links.Response(shown.Consultation.Id) : request.Path;
+        return erased.Succeeded
+            ? DeskResponse.To(next, SharedMessages.Deleted)
+            : await Page(request.At.With(erased.Refusal), shown);
     }
 
     private async Task<DeskResponse> SeeReplaced(
@@ -172,16 +176,16 @@ internal sealed class SectionPages(
     )
     {
         var seen = await grains
-            .Consultation(shown.Hearing.Id)
+            .Consultation(shown.Consultation.Id)
             .SeeReplaced(request.Command(), request.Organisation, shown.Number, cancellation);
         return seen.Succeeded ? DeskResponse.To(request.Path) : await Page(request.At.With(seen.Refusal), shown);
     }
 
     private async Task<DeskResponse> Propose(DeskRequest request, SectionModel shown, CancellationToken cancellation)
     {
-        var consultation = grains.Consultation(shown.Hearing.Id);
+        var grain = grains.Consultation(shown.Consultation.Id);
         var basedOn = request.Number("fra-versjon") ?? 0;
-        var before = await consultation.SectionAt(request.By, shown.Number, basedOn, cancellation);
+        var before = await grain.SectionAt(request.By, shown.Number, basedOn, cancellation);
         var proposal = shown.Form[TextField].Read(request).NormalizeLeniently();
         if (!before.Succeeded || MinimalEdit.Between(before.Value.Text, proposal) is not { } change)
         {
@@ -191,14 +195,14 @@ internal sealed class SectionPages(
             );
         }
 
-        var proposed = await consultation.Propose(
+        var proposed = await grain.Propose(
             request.Command(),
             shown.Number,
             new(basedOn, change.From, change.To, change.Text),
             cancellation
         );
         return proposed.Succeeded
-            ? DeskResponse.To(JointTextPage.AddressOf(request, shown.Hearing.Id), "foreslatt")
+            ? DeskResponse.To(request.At.Links.Response(shown.Consultation.Id), ResponseMessages.Suggested)
             : await Page(request.At.With(proposed.Refusal), shown);
     }
 
@@ -214,19 +218,19 @@ internal sealed class SectionPages(
         CancellationToken cancellation
     )
     {
-        var consultation = grains.Consultation(id);
-        var hearing = await consultation.Get(request.By, cancellation);
-        var response = await consultation.Response(request.By, cancellation);
-        if (!hearing.Succeeded || !response.Succeeded)
+        var grain = grains.Consultation(id);
+        var consultation = await grain.Get(request.By, cancellation);
+        var response = await grain.Response(request.By, cancellation);
+        if (!consultation.Succeeded || !response.Succeeded)
         {
             return null;
         }
 
-        var section = (await consultation.Section(request.By, number, cancellation)).Value;
+        var section = (await grain.Section(request.By, number, cancellation)).Value;
         if (section is null)
         {
             return number == response.Value.Sections.Length + response.Value.Deleted.Length + 1
-                ? new SectionModel(hearing.Value, response.Value, number, Section: null).WithForm(request.At)
+                ? new SectionModel(consultation.Value, response.Value, number, Section: null).WithForm(request.At)
                 : null;
         }
 
@@ -234,13 +238,13 @@ internal sealed class SectionPages(
             ? await grains.SectionWriters(id, number).Come(request.Organisation, request.By.Key, cancellation)
             : [];
         var waiting = request.At.MayEdit
-            ? (await consultation.WaitingFor(request.By, request.Organisation, cancellation)).Value
+            ? (await grain.WaitingFor(request.By, request.Organisation, cancellation)).Value
             : null;
         var findings =
             response.Value.OpenFindings > 0
-                ? (await consultation.Findings(request.By, false, 0, Most, cancellation)).Value
+                ? (await grain.Findings(request.By, false, 0, Most, cancellation)).Value
                 : [];
-        return new SectionModel(hearing.Value, response.Value, number, section)
+        return new SectionModel(consultation.Value, response.Value, number, section)
         {
             WritingNow = writing,
             Replaced = waiting?.Replaced.FirstOrDefault(one => one.Section == number),

@@ -32,7 +32,7 @@ internal sealed class SectionVersions(IGrainFactory grains) : IWrittenTogether
             return null;
         }
 
-        return new(section.Title, $"{request.At.Home}/svar/{id}/del/{number}", section.Version)
+        return new(section.Title, request.At.Links.Response(id).Section(number), section.Version)
         {
             // While the parties answer, a correction goes through the form that says who must answer again.
             IsOpen = response.WritableSections.Contains(number) && !response.IsAsking,

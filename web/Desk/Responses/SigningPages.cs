@@ -13,8 +13,8 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
 {
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("signingPage", "GET", "/desk/{organisation}/svar/{id}/signer", Role.Leader, page.Show),
-            new("sign", "POST", "/desk/{organisation}/svar/{id}/signer", Role.Leader, With<ConsultationId>(Judge))
+            new("signingPage", "GET", ResponseLinks.Route.Sign, Role.Leader, page.Show),
+            new("sign", "POST", ResponseLinks.Route.Sign, Role.Leader, With<ConsultationId>(Judge))
             {
                 NeedsRecentSignIn = true,
                 AcceptsMailedLink = true,
@@ -40,7 +40,7 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
         }
 
         var judged = await text.Judge(request.Command(), request.Organisation, verdict, cancellation);
-        return await page.After(request, id, judged.Refusal, "svart", cancellation);
+        return await page.After(request, id, judged.Refusal, ResponseMessages.Answered, cancellation);
     }
 
     /// <summary>The verdict on the text that was read: the form has the hash of each section.</summary>

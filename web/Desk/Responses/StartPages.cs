@@ -13,20 +13,11 @@ namespace NetworkBackend.Web.Desk.Responses;
 /// <summary>Begins a joint text: asks the parties about a draft, or lets them write it together first.</summary>
 internal sealed class StartPages(IGrainFactory grains, JointTextPage page, FindingQuestions questions) : IDeskSection
 {
-    /// <summary>The button that asks at once.</summary>
-    public const string Ask = "spor";
-
     public ImmutableArray<DeskPage> Pages =>
         [
-            new(
-                "beginResponse",
-                "POST",
-                "/desk/{organisation}/svar/{id}/start",
-                Role.Editor,
-                With<ConsultationId>(Start)
-            )
+            new("beginResponse", "POST", ResponseLinks.Route.Start, Role.Editor, With<ConsultationId>(Start))
             {
-                Buttons = [Ask],
+                Buttons = [ResponseButtons.AskAtOnce],
             },
         ];
 
@@ -56,7 +47,9 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
         }
 
         var begun = await text.BeginResponse(request.Command(), response, cancellation);
-        var done = begun.Value is { IsAsking: true, Centres.Length: > 1 } ? "tekst-spurt" : "lagret";
+        var done = begun.Value is { IsAsking: true, Centres.Length: > 1 }
+            ? ResponseMessages.Asked
+            : SharedMessages.Saved;
         return await page.After(request, id, begun.Refusal, done, cancellation);
     }
 
@@ -77,7 +70,7 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
             OpensConsultation = true,
             Change = LabelFields.ChangeIn(request, networks, others),
             LeadFinishes = true,
-            Asks = request.Button == Ask,
+            Asks = request.Button == ResponseButtons.AskAtOnce,
         };
     }
 

@@ -7,6 +7,12 @@ namespace NetworkBackend.Web.Desk.Restores;
 /// <summary>What the desk says after a restore, and about a doubted clock.</summary>
 internal sealed class RestoreMessages : IDeskMessages
 {
+    public static DeskMessage ClockChanged { get; } = new(
+        "annen-tid",
+        "Klokka viser en annen tid nå. Se på den en gang til.",
+        "Klokka viser ei anna tid no. Sjå på henne ein gong til.",
+        "The clock shows another time now. Look at it once more.");
+
     public ImmutableArray<DeskMessage> Tasks =>
     [
         new(
@@ -20,14 +26,5 @@ internal sealed class RestoreMessages : IDeskMessages
             "Deltakere mangler lenke eller kontaktopplysninger",
             "Deltakarar manglar lenke eller kontaktopplysningar",
             "Participants lack a link or contact details"),
-    ];
-
-    public ImmutableArray<DeskMessage> Done =>
-    [
-        new(
-            "annen-tid",
-            "Klokka viser en annen tid nå. Se på den en gang til.",
-            "Klokka viser ei anna tid no. Sjå på henne ein gong til.",
-            "The clock shows another time now. Look at it once more."),
     ];
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Restores;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Restores;
@@ -11,13 +12,13 @@ internal sealed class RestorePages(IGrainFactory grains, PageRenderer renderer) 
 {
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("restorePage", "GET", "/desk/{organisation}/gjenoppretting", Role.Reader, Show),
-            new("answerRestore", "POST", "/desk/{organisation}/gjenoppretting", Role.Editor, Answer)
+            new("restorePage", "GET", DeskLinks.Routes.AfterRestore, Role.Reader, Show),
+            new("answerRestore", "POST", DeskLinks.Routes.AfterRestore, Role.Editor, Answer)
             {
                 ButtonName = "oppgave",
                 Buttons = RestoreTaskTypes.All,
             },
-            new("repeatedStepsPage", "GET", "/drift/gjenoppretting", Role.Operator, ShowRepeated),
+            new("repeatedStepsPage", "GET", DeskLinks.OfOperator.AfterRestore, Role.Operator, ShowRepeated),
         ];
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
@@ -47,7 +48,7 @@ internal sealed class RestorePages(IGrainFactory grains, PageRenderer renderer) 
             cancellation
         );
         return refusal is null
-            ? DeskResponse.To(request.At.Home, "lagret")
+            ? DeskResponse.To(request.At.Home, SharedMessages.Saved)
             : await Show(request.With(refusal), cancellation);
     }
 

@@ -4,6 +4,8 @@ using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Operation;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Setup;
@@ -13,12 +15,10 @@ internal sealed class CentreSetupPages(IGrainFactory grains, PageRenderer render
 {
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("centreSetupPage", "GET", "/drift/sentre/{id}", Role.Operator, Show),
-            new("closeCentre", "POST", "/drift/sentre/{id}/legg-ned", Role.Operator, Close),
-            new("reopenCentre", "POST", "/drift/sentre/{id}/apne", Role.Operator, Reopen),
+            new("centreSetupPage", "GET", CentreSetupLinks.Route, Role.Operator, Show),
+            new("closeCentre", "POST", CentreSetupLinks.Route.Close, Role.Operator, Close),
+            new("reopenCentre", "POST", CentreSetupLinks.Route.Reopen, Role.Operator, Reopen),
         ];
-
-    public static string AddressOf(OrganisationId centre) => $"{DeskLinks.Operation}/sentre/{centre}";
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
@@ -39,16 +39,26 @@ internal sealed class CentreSetupPages(IGrainFactory grains, PageRenderer render
     private Task<DeskResponse> Close(DeskRequest request, CancellationToken cancellation)
     {
         OrganisationId? successor = OrganisationId.TryFrom(request.Line("etterfolger"), out var chosen) ? chosen : null;
-        return Change(request, it => it.Close(request.Command(), successor, cancellation), "lagt-ned", cancellation);
+        return Change(
+            request,
+            it => it.Close(request.Command(), successor, cancellation),
+            OperationMessages.CentreClosed,
+            cancellation
+        );
     }
 
     private Task<DeskResponse> Reopen(DeskRequest request, CancellationToken cancellation) =>
-        Change(request, it => it.Reopen(request.Command(), cancellation), "aapnet-igjen", cancellation);
+        Change(
+            request,
+            it => it.Reopen(request.Command(), cancellation),
+            OperationMessages.CentreReopened,
+            cancellation
+        );
 
     private async Task<DeskResponse> Change(
         DeskRequest request,
         Func<ICentreGrain, Task<Outcome<CentreView>>> change,
-        string done,
+        DeskMessage done,
         CancellationToken cancellation
     )
     {

@@ -6,6 +6,7 @@ using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Operation;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Setup;
@@ -17,20 +18,23 @@ public sealed record NetworkSetup(NetworkView Network, ImmutableArray<Membership
 /// <summary>Lets operators add and rename networks, and say who is in them.</summary>
 internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    public const string Path = $"{DeskLinks.Operation}/nettverk";
     public const string Coordinator = "coordinator";
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("newNetworkPage", "GET", Path, Role.Operator, (request, _) => ShowNew(request)),
-            new("addNetwork", "POST", Path, Role.Operator, Add),
-            new("networkSetupPage", "GET", Path + "/{id}", Role.Operator, OfNetwork(Show)),
-            new("renameNetwork", "POST", Path + "/{id}", Role.Operator, OfNetwork(Rename)),
-            new("setNetworkMembers", "POST", Path + "/{id}/medlemmer", Role.Operator, OfNetwork(SetMembers)),
-            new("removeNetworkMember", "POST", Path + "/{id}/meld-ut", Role.Operator, OfNetwork(RemoveMember)),
+            new("newNetworkPage", "GET", SetupPaths.Networks, Role.Operator, (request, _) => ShowNew(request)),
+            new("addNetwork", "POST", SetupPaths.Networks, Role.Operator, Add),
+            new("networkSetupPage", "GET", NetworkSetupLinks.Route, Role.Operator, OfNetwork(Show)),
+            new("renameNetwork", "POST", NetworkSetupLinks.Route, Role.Operator, OfNetwork(Rename)),
+            new("setNetworkMembers", "POST", NetworkSetupLinks.Route.Members, Role.Operator, OfNetwork(SetMembers)),
+            new(
+                "removeNetworkMember",
+                "POST",
+                NetworkSetupLinks.Route.RemoveMember,
+                Role.Operator,
+                OfNetwork(RemoveMember)
+            ),
         ];
-
-    public static string AddressOf(NetworkId network) => $"{Path}/{network}";
 
     /// <summary>The current members of a network, in one role or in all.</summary>
     public static Task<ImmutableArray<MembershipView>> MembersOf(
@@ -83,8 +87,10 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
         }
 
         var added = await grains.Network(id).Put(request.Command(expected: 0), profile, cancellation);
-        var next = profile.Kind == NetworkKind.National ? DeskLinks.Operation : AddressOf(id);
-        return added.Succeeded ? DeskResponse.To(next, "lagret") : await ShowNew(request.With(added.Refusal));
+        var next = profile.Kind == NetworkKind.National ? DeskLinks.Operation : SetupPaths.Network(id);
+        return added.Succeeded
+            ? DeskResponse.To(next, SharedMessages.Saved)
+            : await ShowNew(request.With(added.Refusal));
     }
 
     private static NetworkProfile ProfileIn(DeskRequest request)
@@ -166,7 +172,7 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
     {
         if (!OrganisationId.TryFrom(request.Line("medlem"), out var member))
         {
-            return DeskResponse.To(AddressOf(network.Id));
+            return DeskResponse.To(SetupPaths.Network(network.Id));
         }
 
         var left = await grains.Membership(network.Id, member).Leave(request.Command(), cancellation);
@@ -180,6 +186,6 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
         CancellationToken cancellation
     ) =>
         refusal is null
-            ? DeskResponse.To(AddressOf(network.Id), "lagret")
+            ? DeskResponse.To(SetupPaths.Network(network.Id), SharedMessages.Saved)
             : await Show(request.With(refusal), network, cancellation);
 }

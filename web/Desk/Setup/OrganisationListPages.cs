@@ -8,15 +8,18 @@ namespace NetworkBackend.Web.Desk.Setup;
 /// <summary>Lets operators add many organisations at once. They see the list first, because none can be deleted.</summary>
 internal sealed class OrganisationListPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    public const string Path = $"{DeskLinks.Operation}/organisasjoner/liste";
-
     private const int LongestLine = 300;
     private const int MostLines = 400;
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("organisationListPage", "GET", Path, Role.Operator, (request, _) => Show(request.At, [])),
-            new("addOrganisations", "POST", Path, Role.Operator, Add) { Buttons = ["vis", "legg-til"] },
+            new("organisationListPage", "GET", SetupPaths.OrganisationList, Role.Operator, (request, _) =>
+                Show(request.At, [])
+            ),
+            new("addOrganisations", "POST", SetupPaths.OrganisationList, Role.Operator, Add)
+            {
+                Buttons = OrganisationListButtons.All,
+            },
         ];
 
     private Task<DeskResponse> Show(DeskContext at, ImmutableArray<ListedOrganisation> lines) =>
@@ -27,7 +30,7 @@ internal sealed class OrganisationListPages(IGrainFactory grains, PageRenderer r
         var words = request.At.Words;
         var pasted = request.Lines("liste", LongestLine, MostLines);
         var lines = ListedOrganisation.ReadAll(pasted, request.Line("slag"), request.At.Site.Names, words);
-        if (request.Button != "legg-til")
+        if (request.Button != OrganisationListButtons.Add)
         {
             return await Show(request.At, [.. lines]);
         }

@@ -16,14 +16,12 @@ public sealed record MailedLinkModel(string Code, Outcome<MailedLinkTarget> Targ
 /// <summary>Sends and uses the links that leaders get by e-mail.</summary>
 internal sealed class MailedLinkPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    private const string Path = "/desk/{organisation}/bekreft";
-
     public ImmutableArray<DeskPage> Pages =>
         [
             // For everybody, because mail programs often open links in a browser of their own.
-            new("mailedLinkPage", "GET", Path, Role.None, Show),
-            new("useMailedLink", "POST", Path, Role.Leader, Use) { KeepsNothing = true },
-            new("sendMailedLink", "POST", $"{Path}/send", Role.Leader, Send) { KeepsNothing = true },
+            new("mailedLinkPage", "GET", DeskLinks.Routes.MailedLink, Role.None, Show),
+            new("useMailedLink", "POST", DeskLinks.Routes.MailedLink, Role.Leader, Use) { KeepsNothing = true },
+            new("sendMailedLink", "POST", DeskLinks.Routes.SendMailedLink, Role.Leader, Send) { KeepsNothing = true },
         ];
 
     /// <summary>Only the button uses the link, because mail programs open links to scan them.</summary>
@@ -40,8 +38,8 @@ internal sealed class MailedLinkPages(IGrainFactory grains, PageRenderer rendere
         return used.Value switch
         {
             null => await Render(request, code, used),
-            { Purpose: MailedLinkPurpose.Answer } => DeskResponse.To(used.Value.Page, "kan-svare"),
-            _ => DeskResponse.To(used.Value.Page, "adresse-bekreftet"),
+            { Purpose: MailedLinkPurpose.Answer } => DeskResponse.To(used.Value.Page, SignInMessages.MayAnswer),
+            _ => DeskResponse.To(used.Value.Page, SignInMessages.AddressConfirmed),
         };
     }
 
@@ -60,7 +58,7 @@ internal sealed class MailedLinkPages(IGrainFactory grains, PageRenderer rendere
                 request.At,
                 new LinkRequestedModel(request.At.Words.AnswerIsKept, target.Page)
             )
-            : DeskResponse.To(target.Page, "svarlenke-sendt");
+            : DeskResponse.To(target.Page, SignInMessages.AnswerLinkSent);
     }
 
     private Task<DeskResponse> Render(DeskRequest request, string code, Outcome<MailedLinkTarget> target)

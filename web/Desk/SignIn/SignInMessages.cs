@@ -6,42 +6,50 @@ namespace NetworkBackend.Web.Desk.SignIn;
 /// <summary>What the desk says about signing in.</summary>
 internal sealed class SignInMessages : IDeskMessages
 {
-    public ImmutableArray<DeskMessage> Done =>
-    [
-        new("innlogget", "Du er logget inn.", "Du er logga inn.", "You are signed in."),
-        new("innlogget-delt", "Du er logget inn.", "Du er logga inn.", "You are signed in."),
-        new("ute", "Du er logget ut.", "Du er logga ut.", "You are signed out."),
-        new(
-            "adresselenke-sendt",
-            "Vi sender deg en e-post. Åpne lenken i denne nettleseren innen 15 minutter.",
-            "Vi sender deg ein e-post. Opne lenka i denne nettlesaren innan 15 minutt.",
-            "We are sending you an e-mail. Open the link in this browser within 15 minutes."),
-        new(
-            "adresse-bekreftet",
-            "E-postadressen er bekreftet.",
-            "E-postadressa er stadfesta.",
-            "Your e-mail address is confirmed."),
-        new(
-            "innloggingsadresse",
-            "Nå kan du logge inn med e-post, også på andre enheter.",
-            "No kan du logge inn med e-post, òg på andre einingar.",
-            "You can now sign in by e-mail, also on other devices."),
-        new(
-            "innloggingsadresse-fjernet",
-            "Innloggingsadressen er fjernet.",
-            "Innloggingsadressa er fjerna.",
-            "The sign-in address is removed."),
-        new(
-            "svarlenke-sendt",
-            "Svaret er ikke sendt ennå. Du får en lenke på e-post. Åpne den her innen 15 minutter.",
-            "Svaret er ikkje sendt enno. Du får ei lenke på e-post. Opne henne her innan 15 minutt.",
-            "Your answer is not sent yet. You will get a link by e-mail. Open it here within 15 minutes."),
-        new(
-            "kan-svare",
-            "Ett steg igjen: Se over svaret under teksten, og send det innen 15 minutter.",
-            "Eitt steg att: Sjå over svaret under teksten, og send det innan 15 minutt.",
-            "One step is left: check your answer below the text, and send it within 15 minutes."),
-    ];
+    public static DeskMessage SignedIn { get; } =
+        new("innlogget", "Du er logget inn.", "Du er logga inn.", "You are signed in.");
+
+    public static DeskMessage SignedInOnSharedDevice { get; } =
+        new("innlogget-delt", "Du er logget inn.", "Du er logga inn.", "You are signed in.");
+
+    public static DeskMessage SignedOut { get; } =
+        new("ute", "Du er logget ut.", "Du er logga ut.", "You are signed out.");
+
+    public static DeskMessage ConfirmationLinkSent { get; } = new(
+        "adresselenke-sendt",
+        "Vi sender deg en e-post. Åpne lenken i denne nettleseren innen 15 minutter.",
+        "Vi sender deg ein e-post. Opne lenka i denne nettlesaren innan 15 minutt.",
+        "We are sending you an e-mail. Open the link in this browser within 15 minutes.");
+
+    public static DeskMessage AddressConfirmed { get; } = new(
+        "adresse-bekreftet",
+        "E-postadressen er bekreftet.",
+        "E-postadressa er stadfesta.",
+        "Your e-mail address is confirmed.");
+
+    public static DeskMessage SignInAddressSet { get; } = new(
+        "innloggingsadresse",
+        "Nå kan du logge inn med e-post, også på andre enheter.",
+        "No kan du logge inn med e-post, òg på andre einingar.",
+        "You can now sign in by e-mail, also on other devices.");
+
+    public static DeskMessage SignInAddressRemoved { get; } = new(
+        "innloggingsadresse-fjernet",
+        "Innloggingsadressen er fjernet.",
+        "Innloggingsadressa er fjerna.",
+        "The sign-in address is removed.");
+
+    public static DeskMessage AnswerLinkSent { get; } = new(
+        "svarlenke-sendt",
+        "Svaret er ikke sendt ennå. Du får en lenke på e-post. Åpne den her innen 15 minutter.",
+        "Svaret er ikkje sendt enno. Du får ei lenke på e-post. Opne henne her innan 15 minutt.",
+        "Your answer is not sent yet. You will get a link by e-mail. Open it here within 15 minutes.");
+
+    public static DeskMessage MayAnswer { get; } = new(
+        "kan-svare",
+        "Ett steg igjen: Se over svaret under teksten, og send det innen 15 minutter.",
+        "Eitt steg att: Sjå over svaret under teksten, og send det innan 15 minutt.",
+        "One step is left: check your answer below the text, and send it within 15 minutes.");
 
     public ImmutableArray<DeskMessage> Refusals =>
     [

@@ -50,12 +50,12 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("signInPage", "GET", "/logg-inn", Role.None, Show),
-            new("signIn", "POST", "/logg-inn", Role.None, SignIn),
-            new("askForPasskey", "POST", "/logg-inn/passnokkel/start", Role.None, AskForPasskey),
-            new("signInWithPasskey", "POST", "/logg-inn/passnokkel", Role.None, SignInWithPasskey),
-            new("choicePage", "GET", "/desk", Role.None, (it, _) => Choose(it)),
-            new("signOut", "POST", "/desk/{organisation}/logg-ut", Role.Reader, SignOut),
+            new("signInPage", "GET", DeskLinks.SignIn, Role.None, Show),
+            new("signIn", "POST", DeskLinks.SignIn, Role.None, SignIn),
+            new("askForPasskey", "POST", SignInPaths.PasskeyChallenge, Role.None, AskForPasskey),
+            new("signInWithPasskey", "POST", SignInPaths.Passkey, Role.None, SignInWithPasskey),
+            new("choicePage", "GET", DeskLinks.Choice, Role.None, (it, _) => Choose(it)),
+            new("signOut", "POST", DeskLinks.Routes.SignOut, Role.Reader, SignOut),
         ];
 
     /// <summary>
@@ -85,7 +85,7 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     /// <summary>Returns the path to return to after the sign-in. Only paths of the desk are allowed, which prevents open redirects.</summary>
     public static string? Wanted(DeskRequest request) =>
         request.Text("til") is var there
-        && (there.StartsWith("/desk/", StringComparison.Ordinal) || there == DeskLinks.Operation)
+        && (there.StartsWith($"{DeskLinks.Choice}/", StringComparison.Ordinal) || there == DeskLinks.Operation)
         && !there.Any(char.IsControl)
         && !there.Contains('\\', StringComparison.Ordinal)
             ? there
@@ -198,7 +198,7 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
         return request.Sessions switch
         {
             [] => DeskResponse.To(DeskLinks.SignIn),
-            [{ Organisation: { } only }] => DeskResponse.To($"/desk/{only}"),
+            [{ Organisation: { } only }] => DeskResponse.To(DeskLinks.Of(only).Home),
             [_] => DeskResponse.To(DeskLinks.Operation),
             var several => await renderer.Desk<OrganisationChoicePage>(
                 request.At,
@@ -215,7 +215,7 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
             await End(request, session, cancellation);
         }
 
-        return DeskResponse.To(DeskLinks.SignIn, "ute") with
+        return DeskResponse.To(DeskLinks.SignIn, SignInMessages.SignedOut) with
         {
             Ended = [.. request.Sessions],
         };
@@ -247,7 +247,7 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
 
         return DeskResponse.To(
             WantedOf(request, organisation) ?? HomeOf(organisation),
-            request.Has("delt") ? "innlogget-delt" : "innlogget"
+            request.Has("delt") ? SignInMessages.SignedInOnSharedDevice : SignInMessages.SignedIn
         ) with
         {
             SignedIn = session.Value,
@@ -283,7 +283,7 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     }
 
     private static string HomeOf(OrganisationId? organisation) =>
-        organisation is null ? DeskLinks.Operation : $"/desk/{organisation}";
+        organisation is null ? DeskLinks.Operation : DeskLinks.Of(organisation.Value).Home;
 
     private static string Ended(DeskRequest request, SignInLinkTarget link) =>
         link switch

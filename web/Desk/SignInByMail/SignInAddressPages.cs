@@ -2,7 +2,9 @@ using System.Collections.Immutable;
 using NetworkBackend.Attention;
 using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Web.Desk.Account;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.SignIn;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.SignInByMail;
@@ -30,21 +32,18 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
     public const string AddressField = "innloggingsadresse";
     public const string NotifyField = "varsler";
 
-    private const string Path = "/desk/{organisation}/innlogging";
-
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("signInAddressPage", "GET", Path, Role.Reader, Show) { NeedsRecentSignIn = true },
-        new("proposeSignInAddress", "POST", Path, Role.Reader, Propose) { NeedsRecentSignIn = true, KeepsNothing = true, HasPersonalData = true },
+        new("signInAddressPage", "GET", DeskLinks.Routes.SignInAddress, Role.Reader, Show) { NeedsRecentSignIn = true },
+        new("proposeSignInAddress", "POST", DeskLinks.Routes.SignInAddress, Role.Reader, Propose)
+            { NeedsRecentSignIn = true, KeepsNothing = true, HasPersonalData = true },
 
         // For everybody, because mail programs often open links in a browser of their own.
-        new("confirmSignInAddressPage", "GET", $"{Path}/bekreft", Role.None, ShowConfirmation),
-        new("confirmSignInAddress", "POST", $"{Path}/bekreft", Role.Reader, Confirm) { KeepsNothing = true },
-        new("revokeSignInAddress", "POST", $"{Path}/fjern", Role.Reader, Revoke) { KeepsNothing = true },
+        new("confirmSignInAddressPage", "GET", DeskLinks.Routes.SignInAddress.Confirm, Role.None, ShowConfirmation),
+        new("confirmSignInAddress", "POST", DeskLinks.Routes.SignInAddress.Confirm, Role.Reader, Confirm) { KeepsNothing = true },
+        new("revokeSignInAddress", "POST", DeskLinks.Routes.SignInAddress.Revoke, Role.Reader, Revoke) { KeepsNothing = true },
     ];
-
-    public static string AddressOf(DeskContext at) => $"{at.Home}/innlogging";
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
         await renderer.Desk<SignInAddressPage>(request.At, await grains.SignInAddresses.Own(request.By, cancellation));
@@ -54,7 +53,7 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
         NewSignInAddress address = new(request.Email(AddressField) ?? "", request.At.Words.Language);
         var proposed = await grains.SignInAddresses.Propose(request.By, address, cancellation);
         return proposed.Succeeded
-            ? DeskResponse.To(AddressOf(request.At))
+            ? DeskResponse.To(request.At.Links.SignInAddress)
             : await Show(request.With(proposed.Refusal), cancellation);
     }
 
@@ -82,12 +81,12 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
             await grains.Attention.ChooseMail(request.By, request.Organisation, choice, cancellation);
         }
 
-        return DeskResponse.To(request.At.Home, "innloggingsadresse");
+        return DeskResponse.To(request.At.Home, SignInMessages.SignInAddressSet);
     }
 
     private async Task<DeskResponse> Revoke(DeskRequest request, CancellationToken cancellation)
     {
-        var account = $"{request.At.Home}/meg";
+        var account = request.At.Links.Account;
         if (request.By.Person is not { } person)
         {
             return DeskResponse.To(account);
@@ -103,7 +102,7 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
 
         var sessions = await grains.KeyQueries.Sessions(request.By, cancellation);
         var isStillSignedIn = sessions.Any(it => it.Id == request.By.Key);
-        return DeskResponse.To(isStillSignedIn ? account : DeskLinks.SignIn, "innloggingsadresse-fjernet");
+        return DeskResponse.To(isStillSignedIn ? account : DeskLinks.SignIn, SignInMessages.SignInAddressRemoved);
     }
 
     private async Task<DeskResponse> Render(

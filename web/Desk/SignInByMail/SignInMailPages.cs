@@ -18,13 +18,11 @@ public sealed record LinkRequestedModel(string? Lead, string? Wanted);
 internal sealed partial class SignInMailPages(IGrainFactory grains, PageRenderer renderer, ILogger<SignInMailPages> log)
     : IDeskSection
 {
-    public const string Path = $"{DeskLinks.SignIn}/epost";
-
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("requestSignInLink", "POST", Path, Role.None, SendToTyped) { KeepsNothing = true, CountsAsSignUp = _ => true },
-        new("requestOwnSignInLink", "POST", "/desk/{organisation}/innlogging/send", Role.Reader, SendToOwn) { KeepsNothing = true },
+        new("requestSignInLink", "POST", SignInMailPaths.RequestLink, Role.None, SendToTyped) { KeepsNothing = true, CountsAsSignUp = _ => true },
+        new("requestOwnSignInLink", "POST", DeskLinks.Routes.SignInAddress.SendLink, Role.Reader, SendToOwn) { KeepsNothing = true },
     ];
 
     private async Task<DeskResponse> SendToTyped(DeskRequest request, CancellationToken cancellation)

@@ -23,11 +23,9 @@ internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer)
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("lostLinkPage", "GET", "/pamelding/{id}/mistet-lenken", Role.None, Show),
-        new("resendLink", "POST", "/pamelding/{id}/mistet-lenken", Role.None, Resend) { CountsAsSignUp = _ => true, HasPersonalData = true },
+        new("lostLinkPage", "GET", SignUpPaths.LostLink(new("{id}")), Role.None, Show),
+        new("resendLink", "POST", SignUpPaths.LostLink(new("{id}")), Role.None, Resend) { CountsAsSignUp = _ => true, HasPersonalData = true },
     ];
-
-    public static string PathOf(ActivityId activity) => $"{DeskLinks.SignUp}/{activity}/mistet-lenken";
 
     /// <summary>Where a link leads that does not work.</summary>
     public static DeskResponse ForEndedLink(DeskRequest request) => To(request, Ended) with { CountsAsGuess = true };
@@ -38,7 +36,7 @@ internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer)
     private static DeskResponse To(DeskRequest request, string state) =>
         DeskResponse.To(
             request.Id<ActivityId>() is { } id
-                ? $"{PathOf(id)}?{state}=ja&sprak={request.At.Words.Language}"
+                ? $"{SignUpPaths.LostLink(id)}?{state}=ja&sprak={request.At.Words.Language}"
                 : request.At.Site.Links.Activities
         );
 

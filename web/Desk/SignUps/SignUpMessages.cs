@@ -6,20 +6,20 @@ namespace NetworkBackend.Web.Desk.SignUps;
 /// <summary>What the desk says about signing up.</summary>
 internal sealed class SignUpMessages : IDeskMessages
 {
-    public ImmutableArray<DeskMessage> Done =>
-    [
-        new("pameldt", "Vi har fått påmeldingen din.", "Vi har fått påmeldinga di.", "We have received your sign-up."),
-        new(
-            "ny-lenke",
-            "Lagret. Siden har fått en ny lenke, og den gamle virker ikke mer.",
-            "Lagra. Sida har fått ei ny lenke, og den gamle verkar ikkje meir.",
-            "Saved. This page has a new link, and the old one no longer works."),
-        new(
-            "enig",
-            "Takk. Du er enig i referatet.",
-            "Takk. Du er samd i referatet.",
-            "Thank you. You agree with the minutes."),
-    ];
+    public static DeskMessage SignedUp { get; } =
+        new("pameldt", "Vi har fått påmeldingen din.", "Vi har fått påmeldinga di.", "We have received your sign-up.");
+
+    public static DeskMessage LinkReplaced { get; } = new(
+        "ny-lenke",
+        "Lagret. Siden har fått en ny lenke, og den gamle virker ikke mer.",
+        "Lagra. Sida har fått ei ny lenke, og den gamle verkar ikkje meir.",
+        "Saved. This page has a new link, and the old one no longer works.");
+
+    public static DeskMessage AgreedToMinutes { get; } = new(
+        "enig",
+        "Takk. Du er enig i referatet.",
+        "Takk. Du er samd i referatet.",
+        "Thank you. You agree with the minutes.");
 
     public ImmutableArray<DeskMessage> Refusals =>
     [

@@ -7,6 +7,7 @@ using NetworkBackend.Outcomes;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Restores;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.SignUps;
@@ -58,24 +59,21 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     /// <summary>A hidden field that only programs fill in. Its name means nothing to a browser's autofill.</summary>
     public const string Honeypot = "tillegg";
 
-    /// <summary>The button that ends the link on a borrowed machine.</summary>
-    public const string LeaveButton = "forlat";
-
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("signUpPage", "GET", "/pamelding/{id}", Role.None, Show),
-        new("signUp", "POST", "/pamelding/{id}", Role.None, SignUp) { CountsAsSignUp = _ => true, HasPersonalData = true },
-        new("ownSignUpPage", "GET", "/pamelding/{id}/{kode}", Role.None, ShowOwn),
-        new("changeOwnSignUp", "POST", "/pamelding/{id}/{kode}", Role.None, ChangeOwn)
+        new("signUpPage", "GET", SignUpPaths.Form(new("{id}")), Role.None, Show),
+        new("signUp", "POST", SignUpPaths.Form(new("{id}")), Role.None, SignUp) { CountsAsSignUp = _ => true, HasPersonalData = true },
+        new("ownSignUpPage", "GET", OwnSignUpLinks.Route, Role.None, ShowOwn),
+        new("changeOwnSignUp", "POST", OwnSignUpLinks.Route, Role.None, ChangeOwn)
         {
-            Buttons = ["bevis", "rett", "ny-lenke", "slett", "ja", "avmeld", LeaveButton],
+            Buttons = SignUpButtons.All,
             HasPersonalData = true,
-            CountsAsSignUp = form => form.ContainsKey("navn") || form["knapp"].Contains("ny-lenke"),
+            CountsAsSignUp = form => form.ContainsKey("navn") || form["knapp"].Contains(SignUpButtons.ReplaceLink),
         },
-        new("ownCertificate", "GET", "/pamelding/{id}/{kode}/kursbevis.docx", Role.None, Certify),
-        new("readMinutesPage", "GET", "/pamelding/{id}/{kode}/referat", Role.None, ShowMinutes),
-        new("agreeToMinutes", "POST", "/pamelding/{id}/{kode}/referat", Role.None, Agree),
+        new("ownCertificate", "GET", OwnSignUpLinks.Route.Certificate, Role.None, Certify),
+        new("readMinutesPage", "GET", OwnSignUpLinks.Route.Minutes, Role.None, ShowMinutes),
+        new("agreeToMinutes", "POST", OwnSignUpLinks.Route.Minutes, Role.None, Agree),
     ];
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
@@ -138,7 +136,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
 
         var code = signedUp.Value.PrivateCode!;
         await grains.Mailer.LookNow(cancellation);
-        return DeskResponse.To(request.At.Public($"{DeskLinks.SignUp}/{activity.Id}/{code}"), "pameldt");
+        return DeskResponse.To(request.At.Public(SignUpPaths.Own(activity.Id, code)), SignUpMessages.SignedUp);
     }
 
     private async Task<DeskResponse> ShowOwn(DeskRequest request, CancellationToken cancellation)
@@ -195,7 +193,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         var activity = grains.Activity(id);
-        var command = request.Command(LeaveButton) with { By = PrivateLink.Of(request.Values["kode"]) };
+        var command = request.Command(SignUpButtons.Leave) with { By = PrivateLink.Of(request.Values["kode"]) };
         if (await OwnRegistration(request, cancellation) is not { } mine)
         {
             var isRepeated = await activity.PrivateLinkMadeBy(command, cancellation) is not null;
@@ -220,7 +218,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             request.HasFormNumber
             && request.Id<ActivityId>() is { } id
             && await grains.Activity(id).PrivateLinkMadeBy(command, cancellation) is { } code
-            ? DeskResponse.To(request.At.Public($"{DeskLinks.SignUp}/{id}/{code}"), "ny-lenke")
+            ? DeskResponse.To(request.At.Public(SignUpPaths.Own(id, code)), SignUpMessages.LinkReplaced)
             : await LostSignUps.Explain(grains, renderer, request, cancellation) ?? LostLinkPages.ForEndedLink(request);
     }
 
@@ -240,13 +238,13 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
                 }
             : certificate.Refusal.Kind == RefusalKind.Forbidden
                 ? await ShowOwn(request.With(certificate.Refusal), cancellation)
-            : DeskResponse.To(request.At.Public($"{DeskLinks.SignUp}/{id}/{request.Values["kode"]}"));
+            : DeskResponse.To(request.At.Public(SignUpPaths.Own(id, request.Values["kode"])));
     }
 
     /// <summary>Accepts offered seats, chooses the attendance mode, cancels, replaces the link, or corrects or erases what is stored.</summary>
     private async Task<DeskResponse> ChangeOwn(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Button == LeaveButton)
+        if (request.Button == SignUpButtons.Leave)
         {
             return await Leave(request, cancellation);
         }
@@ -265,7 +263,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var activity = grains.Activity(id);
         var command = request.Command() with { By = PrivateLink.Of(code) };
         var button = request.Button;
-        if (button == "bevis")
+        if (button == SignUpButtons.Certificate)
         {
             var certificate = await activity.CompanionCertificate(
                 command.By,
@@ -282,17 +280,17 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
                 : await ShowOwn(request.With(certificate.Refusal), cancellation);
         }
 
-        if (button == "rett" || (button.Length == 0 && request.Has("navn")))
+        if (button == SignUpButtons.Correct || (button.Length == 0 && request.Has("navn")))
         {
             return await Correct(request, id, mine, cancellation);
         }
 
         var changed = button switch
         {
-            "ny-lenke" => await activity.ReplacePrivateLink(command, mine.Id, cancellation),
-            "slett" => await activity.EraseEntry(command, mine.Id, cancellation),
-            "ja" => await activity.AcceptOffer(command, mine.Id, cancellation),
-            "avmeld" => await activity.Cancel(command, mine.Id, cancellation),
+            SignUpButtons.ReplaceLink => await activity.ReplacePrivateLink(command, mine.Id, cancellation),
+            SignUpButtons.Erase => await activity.EraseEntry(command, mine.Id, cancellation),
+            SignUpButtons.AcceptOffer => await activity.AcceptOffer(command, mine.Id, cancellation),
+            SignUpButtons.Cancel => await activity.Cancel(command, mine.Id, cancellation),
             _ when request.Choices<AttendanceMode>("hvordan") is [var mode] => await activity.Choose(
                 command,
                 mine.Id,
@@ -302,7 +300,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             _ => request.At.Words.UnknownButton,
         };
         return !changed.Succeeded ? await ShowOwn(request.With(changed.Refusal), cancellation)
-            : button == "slett" ? await renderer.Desk<ErasedPage>(request.At)
+            : button == SignUpButtons.Erase ? await renderer.Desk<ErasedPage>(request.At)
             : await Saved(request, id, changed.Value.PrivateCode, cancellation);
     }
 
@@ -338,11 +336,14 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     {
         if (newCode is null)
         {
-            return DeskResponse.To(request.At.Public($"{DeskLinks.SignUp}/{id}/{request.Values["kode"]}"), "lagret");
+            return DeskResponse.To(
+                request.At.Public(SignUpPaths.Own(id, request.Values["kode"])),
+                SharedMessages.Saved
+            );
         }
 
         await grains.Mailer.LookNow(cancellation);
-        return DeskResponse.To(request.At.Public($"{DeskLinks.SignUp}/{id}/{newCode}"), "ny-lenke");
+        return DeskResponse.To(request.At.Public(SignUpPaths.Own(id, newCode)), SignUpMessages.LinkReplaced);
     }
 
     private async Task<DeskResponse> ShowMinutes(DeskRequest request, CancellationToken cancellation)
@@ -366,7 +367,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             : null;
         return agreed is { Succeeded: false } refused
             ? await ShowMinutes(request.With(refused.Refusal), cancellation)
-            : DeskResponse.To(request.At.Public(request.Path), "enig");
+            : DeskResponse.To(request.At.Public(request.Path), SignUpMessages.AgreedToMinutes);
     }
 
     private async Task<ActivityView?> Find(DeskRequest request, CancellationToken cancellation) =>

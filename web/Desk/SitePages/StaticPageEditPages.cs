@@ -27,18 +27,21 @@ public sealed record SitePageLists(ImmutableArray<PageSummary> Own, ImmutableArr
 /// <summary>Edits the site's static pages. For the centres that coordinate the network, and for a centre its own pages.</summary>
 internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
-    private const string New = "ny";
     private const int Most = 500;
 
     public static DeskMenuEntry Menu { get; } =
-        new(9, "/sider", at => at.Words.PagesOfTheSite) { Help = words => words.HelpWithPages, IsMore = true };
+        new(9, links => links.SitePages, at => at.Words.PagesOfTheSite)
+        {
+            Help = words => words.HelpWithPages,
+            IsMore = true,
+        };
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("sitePagesPage", "GET", "/desk/{organisation}/sider", Role.Reader, List),
-        new("sitePagePage", "GET", "/desk/{organisation}/sider/{side}", Role.Reader, renderer.Shows<SitePagePage, StaticPageForm>(Load)),
-        new("saveSitePage", "POST", "/desk/{organisation}/sider/{side}", Role.Editor, editor.Saves<SitePagePage, StaticPageForm>(Load, Write))
+        new("sitePagesPage", "GET", DeskLinks.Routes.SitePages, Role.Reader, List),
+        new("sitePagePage", "GET", DeskLinks.Routes.SitePage(new("{side}")), Role.Reader, renderer.Shows<SitePagePage, StaticPageForm>(Load)),
+        new("saveSitePage", "POST", DeskLinks.Routes.SitePage(new("{side}")), Role.Editor, editor.Saves<SitePagePage, StaticPageForm>(Load, Write))
             { TakesFiles = true },
     ];
 
@@ -55,7 +58,7 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
     private async Task<StaticPageForm?> Load(DeskRequest request, CancellationToken cancellation)
     {
         var name =
-            request.Values["side"] == New
+            request.Values["side"] == DeskLinks.New
                 ? SiteLinks.Slug(request.Line("tittel-side", int.MaxValue))
                 : request.Values["side"];
         var isNamed = PageId.TryFrom(name, out var id);

@@ -27,7 +27,7 @@ internal sealed class StaticPageVersions(IGrainFactory grains) : IWrittenTogethe
 
         UpdateText Shown(IEnumerable<UpdateText> texts) =>
             texts.OrderBy(text => text.Language != request.At.Words.Language).First();
-        return new(Shown(view.Texts).Title, $"{request.At.Home}/sider/{id}", view.Version)
+        return new(Shown(view.Texts).Title, request.At.Links.SitePage(id), view.Version)
         {
             IsPublic = true,
             Before = async (before, limit) =>

@@ -22,9 +22,9 @@ internal static class SourceHelp
                     $"Lim inn adressa under **{words.News}**, **{words.Sources}**. Nye saker derifrå kjem av seg sjølve.",
                     $"Paste the address under **{words.News}**, **{words.Sources}**. New items from there arrive automatically."],
                 words[
-                    $"Vil dere lese dem først? Kryss av for **{words.HoldItems}**.",
-                    $"Vil de lese dei først? Kryss av for **{words.HoldItems}**.",
-                    $"Would you like to read them first? Tick **{words.HoldItems}**."],
+                    $"Vil dere lese dem først? Kryss av for **{words.HoldUpdates}**.",
+                    $"Vil de lese dei først? Kryss av for **{words.HoldUpdates}**.",
+                    $"Would you like to read them first? Tick **{words.HoldUpdates}**."],
                 words[
                     $"Har nettsiden flyttet? Velg **{words.ChangeSourceAddress}**, ikke en ny kilde.",
                     $"Har nettsida flytta? Vel **{words.ChangeSourceAddress}**, ikkje ei ny kjelde.",

@@ -6,19 +6,17 @@ namespace NetworkBackend.Web.Desk.Sources;
 /// <summary>What the desk says about sources.</summary>
 internal sealed class SourceMessages : IDeskMessages
 {
-    public ImmutableArray<DeskMessage> Done =>
-    [
-        new(
-            "kilde-flyttet",
-            "Adressen er lagret, men ikke prøvd ennå. Trykk på «Les nå» for å se om den virker.",
-            "Adressa er lagra, men ikkje prøvd enno. Trykk på «Les no» for å sjå om ho verkar.",
-            "The address is saved, but has not been tried yet. Press ‘Read now’ to see whether it works."),
-        new(
-            "kilde-fjernet",
-            "Kilden er fjernet. Sakene nedenfor blir stående til dere trekker dem tilbake. Saker dere har slettet, kan komme tilbake med en ny kilde.",
-            "Kjelda er fjerna. Sakene nedanfor blir ståande til de trekkjer dei tilbake. Saker de har sletta, kan kome tilbake med ei ny kjelde.",
-            "The source is removed. The updates below stay until you withdraw them. Updates that you have erased can return with a new source."),
-    ];
+    public static DeskMessage Moved { get; } = new(
+        "kilde-flyttet",
+        "Adressen er lagret, men ikke prøvd ennå. Trykk på «Les nå» for å se om den virker.",
+        "Adressa er lagra, men ikkje prøvd enno. Trykk på «Les no» for å sjå om ho verkar.",
+        "The address is saved, but has not been tried yet. Press ‘Read now’ to see whether it works.");
+
+    public static DeskMessage Removed { get; } = new(
+        "kilde-fjernet",
+        "Kilden er fjernet. Sakene nedenfor blir stående til dere trekker dem tilbake. Saker dere har slettet, kan komme tilbake med en ny kilde.",
+        "Kjelda er fjerna. Sakene nedanfor blir ståande til de trekkjer dei tilbake. Saker de har sletta, kan kome tilbake med ei ny kjelde.",
+        "The source is removed. The updates below stay until you withdraw them. Updates that you have erased can return with a new source.");
 
     public ImmutableArray<DeskMessage> Tasks =>
     [

@@ -4,6 +4,8 @@ using NetworkBackend.Outcomes;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Updates;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -18,16 +20,16 @@ public sealed record ShownSource(SourceView Source, SourceHealth? Health, Immuta
 internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
     private const int Most = 200;
-    private const int LastItems = 50;
-    private const int ItemsEach = 3;
+    private const int LastUpdates = 50;
+    private const int UpdatesEach = 3;
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("sourcesPage", "GET", "/desk/{organisation}/kilder", Role.Reader, List),
-            new("addSource", "POST", "/desk/{organisation}/kilder", Role.Editor, Add),
-            new("changeSource", "POST", "/desk/{organisation}/kilder/{id}", Role.Editor, With<SourceId>(Change))
+            new("sourcesPage", "GET", DeskLinks.Routes.Sources, Role.Reader, List),
+            new("addSource", "POST", DeskLinks.Routes.Sources, Role.Editor, Add),
+            new("changeSource", "POST", DeskLinks.Routes.Source(new("{id}")), Role.Editor, With<SourceId>(Change))
             {
-                Buttons = ["les", "fjern", "stopp", "fortsett", "flytt"],
+                Buttons = SourceButtons.All,
             },
         ];
 
@@ -42,7 +44,7 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
             );
         }
 
-        var items = await grains.UpdateQueries.List(
+        var updates = await grains.UpdateQueries.List(
             request.By,
             new(
                 request.Organisation,
@@ -55,14 +57,14 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
                 To: null
             ),
             null,
-            LastItems,
+            LastUpdates,
             cancellation
         );
         var shown = await Task.WhenAll(
             sources.Value.Select(async source => new ShownSource(
                 source,
                 (await grains.Source(source.Id).Health(request.By, cancellation)).Value,
-                [.. items.Where(item => item.Update.Imported?.Source == source.Id).Take(ItemsEach)]
+                [.. updates.Where(it => it.Update.Imported?.Source == source.Id).Take(UpdatesEach)]
             ))
         );
         return await renderer.Desk<SourcesPage>(request.At, shown.ToImmutableArray());
@@ -92,9 +94,9 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
         SourceChange unchanged = new(Address: null, Label: null, Language: null, IsHeld: null, IsStopped: null);
         var refusal = request.Button switch
         {
-            "les" => (await source.Poll(request.By, cancellation)).Refusal,
-            "fjern" => (await source.Remove(request.Command(), cancellation)).Refusal,
-            "flytt" => (
+            SourceButtons.ReadNow => (await source.Poll(request.By, cancellation)).Refusal,
+            SourceButtons.Remove => (await source.Remove(request.Command(), cancellation)).Refusal,
+            SourceButtons.Move => (
                 await source.Change(
                     request.Command(),
                     unchanged with
@@ -104,26 +106,26 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
                     cancellation
                 )
             ).Refusal,
-            "stopp" or "fortsett" => (
+            SourceButtons.Stop or SourceButtons.Resume => (
                 await source.Change(
                     request.Command(),
                     unchanged with
                     {
-                        IsStopped = request.Button == "stopp",
+                        IsStopped = request.Button == SourceButtons.Stop,
                     },
                     cancellation
                 )
             ).Refusal,
             _ => request.At.Words.UnknownButton,
         };
-        if (refusal is null && request.Button == "fjern")
+        if (refusal is null && request.Button == SourceButtons.Remove)
         {
-            return DeskResponse.To($"{request.At.Home}/saker?kilde={id}", "kilde-fjernet");
+            return DeskResponse.To(request.At.Links.UpdatesFrom(id), SourceMessages.Removed);
         }
 
-        if (refusal is null && request.Button == "flytt")
+        if (refusal is null && request.Button == SourceButtons.Move)
         {
-            return DeskResponse.To($"{request.At.Home}/kilder", "kilde-flyttet");
+            return DeskResponse.To(request.At.Links.Sources, SourceMessages.Moved);
         }
 
         return await Answer(request, refusal, cancellation);
@@ -131,6 +133,6 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
 
     private async Task<DeskResponse> Answer(DeskRequest request, Refusal? refusal, CancellationToken cancellation) =>
         refusal is null
-            ? DeskResponse.To($"{request.At.Home}/kilder", "lagret")
+            ? DeskResponse.To(request.At.Links.Sources, SharedMessages.Saved)
             : await List(request.With(refusal), cancellation);
 }

@@ -44,7 +44,7 @@ internal static class SourceWords
             "Sakene fra kilden blir stående. Saker dere har slettet, kan komme tilbake med en ny kilde. Har nettsiden flyttet, endrer dere heller adressen.",
             "Sakene frå kjelda blir ståande. Saker de har sletta, kan kome tilbake med ei ny kjelde. Har nettsida flytta, endrar de heller adressa.",
             "The updates from the source stay. Updates that you have erased can return with a new source. If the website has moved, change the address instead."];
-        public string HoldItems => words[
+        public string HoldUpdates => words[
             "La nye saker vente til noen på senteret publiserer dem",
             "Lat nye saker vente til nokon på senteret publiserer dei",
             "Hold new updates until someone at the centre publishes them"];

@@ -9,7 +9,13 @@ using NetworkBackend.OpenDoors;
 using NetworkBackend.Updates;
 using NetworkBackend.Waiting;
 using NetworkBackend.Web.Desk.Account;
+using NetworkBackend.Web.Desk.Activities;
+using NetworkBackend.Web.Desk.Agendas;
+using NetworkBackend.Web.Desk.Centres;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.Updates;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Tasks;
@@ -73,21 +79,21 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
     private const int MostAnswered = 20;
 
     public static DeskMenuEntry Menu { get; } =
-        new(1, "", at => at.Words.Waiting) { Help = words => words.HelpWithTasks, IsFor = _ => true };
+        new(1, links => links.Home, at => at.Words.Waiting) { Help = words => words.HelpWithTasks, IsFor = _ => true };
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("tasksPage", "GET", "/desk/{organisation}", Role.Reader, List),
-            new("answerActivity", "POST", "/desk/{organisation}/aktiviteter/{id}/svar", Role.Editor, AnswerActivity)
+            new("tasksPage", "GET", DeskLinks.Routes.Home, Role.Reader, List),
+            new("answerActivity", "POST", ActivityLinks.Route.Answer, Role.Editor, AnswerActivity)
             {
                 ButtonName = "svar",
-                Buttons = ["ja", "nei", "lest"],
+                Buttons = OrganiserButtons.All,
             },
         ];
 
     /// <summary>Leads back to the tasks, with a link to the update or activity that was accepted.</summary>
     public static DeskResponse AfterAccepting(DeskContext at, string id) =>
-        DeskResponse.To($"{at.Home}?{AcceptedParameter}={id}", "ja");
+        DeskResponse.To($"{at.Home}?{AcceptedParameter}={id}", SharedMessages.Accepted);
 
     private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
@@ -153,7 +159,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         var at = request.At;
         if (ActivityId.TryFrom(request.Query[AcceptedParameter], out var activity))
         {
-            return ($"{at.Home}/aktiviteter/{activity}", at.Words.SeeAcceptedActivity);
+            return (at.Links.Activity(activity), at.Words.SeeAcceptedActivity);
         }
 
         if (!UpdateId.TryFrom(request.Query[AcceptedParameter], out var id))
@@ -164,7 +170,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         var update = (await grains.Update(id).Get(request.By, cancellation)).Value;
         return update is { State: UpdateState.Published, Content.Audience: Audience.Public }
             ? (at.Site.Links.Of(id, at.TextOf(update.Content.Texts)?.Title), at.Words.SeeAcceptedUpdate)
-            : ($"{at.Home}/saker/{id}", at.Words.SeeAcceptedUpdate);
+            : (at.Links.Update(id), at.Words.SeeAcceptedUpdate);
     }
 
     private async Task<ImmutableArray<NetworkView>> Networks(DeskRequest request, CancellationToken cancellation)
@@ -198,8 +204,8 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         // A centre that nobody can walk into may keep its address to itself.
         var isReachable =
             contact?.Telephone is not null && (contact.Address is not null || hours is { Visits: not Visits.WalkIn });
-        ImmutableArray<(string, string)> tasks = isReachable ? [] : [(at.Words.GiveContact, "senteret")];
-        return hours is null ? tasks.Add((at.Words.GiveHours, "apningstider")) : tasks;
+        ImmutableArray<(string, string)> tasks = isReachable ? [] : [(at.Words.GiveContact, at.Links.CentreProfile)];
+        return hours is null ? tasks.Add((at.Words.GiveHours, at.Links.Hours)) : tasks;
     }
 
     private async Task<ImmutableDictionary<ActivityId, ActivityView>> Reshaped(
@@ -256,7 +262,11 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
     {
         if (
             request.Id<ActivityId>() is not { } id
-            || request.Text("svar") is not (("ja" or "nei" or "lest") and var said)
+            || request.Text("svar")
+                is not (
+                    (OrganiserButtons.Accept or OrganiserButtons.Decline or OrganiserButtons.Acknowledge)
+                    and var said
+                )
         )
         {
             return DeskResponse.To(request.At.Home);
@@ -265,8 +275,8 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         var activity = grains.Activity(id);
         var answer = said switch
         {
-            "ja" => await activity.Accept(request.Command(), request.Organisation, cancellation),
-            "nei" => await activity.Leave(request.Command(), request.Organisation, cancellation),
+            OrganiserButtons.Accept => await activity.Accept(request.Command(), request.Organisation, cancellation),
+            OrganiserButtons.Decline => await activity.Leave(request.Command(), request.Organisation, cancellation),
             _ => await activity.Acknowledge(
                 request.Command(),
                 request.Organisation,
@@ -277,8 +287,8 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         return said switch
         {
             _ when !answer.Succeeded => await List(request.With(answer.Refusal), cancellation),
-            "ja" => AfterAccepting(request.At, id.Value),
-            "nei" => await AfterLeaving(request.At, answer.Value, cancellation),
+            OrganiserButtons.Accept => AfterAccepting(request.At, id.Value),
+            OrganiserButtons.Decline => await AfterLeaving(request.At, answer.Value, cancellation),
             _ => DeskResponse.To(request.At.Home),
         };
     }
@@ -288,7 +298,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
     {
         var doubtful = await grains.AgendaQueries.InDoubt([activity], cancellation);
         return doubtful.Any(it => it.Cause == OccurrenceCause.HostDeclined && it.Place.House == at.Organisation)
-            ? DeskResponse.To($"{at.Home}/aktiviteter/andre", "ikke-vert")
-            : DeskResponse.To(at.Home, "ikke-arrangor");
+            ? DeskResponse.To(at.Links.Mentions, ActivityMessages.DeclinedAsHost)
+            : DeskResponse.To(at.Home, ActivityMessages.Declined);
     }
 }

@@ -22,7 +22,7 @@ internal static class TaskWords
         public string GoodToKnow => words["Til orientering", "Til orientering", "For your information"];
         public string YouAreIn => words["Nettverk dere er med i", "Nettverk de er med i", "Networks that you are in"];
         public string PlanAnActivity => words["Planlegg en aktivitet", "Planlegg ein aktivitet", "Plan an activity"];
-        public string AnswerAHearing => words["Svar på en høring", "Svar på ei høyring", "Answer a consultation"];
+        public string AnswerAConsultation => words["Svar på en høring", "Svar på ei høyring", "Answer a consultation"];
         public string FurtherTasks(int count) => words[
             $"Når disse er gjort, kommer {count} til.",
             $"Når desse er gjorde, kjem {count} til.",

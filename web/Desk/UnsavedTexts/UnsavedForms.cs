@@ -6,6 +6,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.UnsavedTexts;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.UnsavedTexts;
@@ -13,8 +14,8 @@ namespace NetworkBackend.Web.Desk.UnsavedTexts;
 /// <summary>Keeps what people type into the desk's forms until it is saved.</summary>
 internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    /// <summary>The last part of the path that the browser sends typed text to.</summary>
-    public const string Path = "ulagret";
+    /// <summary>The query parameter with the number of the text to open.</summary>
+    private const string TextParameter = "ulagret";
 
     /// <summary>The button that keeps a text for later, and opens its form with what is stored.</summary>
     public const string Aside = "til-side";
@@ -25,20 +26,20 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     private const long AsSent = 1;
 
     // csharpier-ignore
-    public ImmutableArray<DeskPage> Pages => [.. At("", "/desk/{organisation}", Role.Reader), .. At("Everywhere", "/drift", Role.Operator)];
+    public ImmutableArray<DeskPage> Pages => [.. At("", DeskLinks.Routes, Role.Reader), .. At("Everywhere", DeskLinks.OfOperator, Role.Operator)];
 
-    private DeskPage[] At(string where, string home, Role least) =>
+    private DeskPage[] At(string where, DeskLinks links, Role least) =>
         [
-            new($"keepText{where}", "POST", $"{home}/{Path}", least, TypeOrPutAside) { KeepsNothing = true },
-            new($"discardText{where}", "POST", $"{home}/{Path}/kast", least, Discard)
+            new($"keepText{where}", "POST", links.KeepText, least, TypeOrPutAside) { KeepsNothing = true },
+            new($"discardText{where}", "POST", links.DiscardText, least, Discard)
             {
                 KeepsNothing = true,
-                Buttons = ["hent", "slett"],
+                Buttons = UnsavedTextButtons.All,
             },
         ];
 
     /// <summary>The address of the page with a text in its form.</summary>
-    public static string AddressOf(UnsavedText text) => $"{text.Page}?{Path}={text.Of.Number}";
+    public static string AddressOf(UnsavedText text) => $"{text.Page}?{TextParameter}={text.Of.Number}";
 
     /// <summary>The request with a form's unsaved text as its fields, for pages whose inputs depend on what was typed.</summary>
     public static async Task<DeskRequest> WithText(DeskRequest request, string key) =>
@@ -57,7 +58,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         }
 
         var all = await grains.UnsavedTexts.List(request.By, request.At.Organisation, cancellation);
-        var wanted = all.RemoveAll(it => it.IsInBin || it.Of.Number != request.Query[Path]);
+        var wanted = all.RemoveAll(it => it.IsInBin || it.Of.Number != request.Query[TextParameter]);
         var shown = wanted.AddRange(all.Where(it => !it.IsInBin && !it.IsOlderThanFinished));
         PageForms forms = new()
         {
@@ -86,7 +87,9 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
             request with
             {
                 Path = FormOrigin.In(request)?.Page ?? request.Path,
-                Query = new QueryCollection(new Dictionary<string, StringValues> { [Path] = NumberIn(request) }),
+                Query = new QueryCollection(
+                    new Dictionary<string, StringValues> { [TextParameter] = NumberIn(request) }
+                ),
                 At = request.At with { Form = FormCollection.Empty },
             },
             answer,
@@ -182,7 +185,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
                 && NumberIn(request) is { } number
                 && long.TryParse(request.Query["tur"], NumberStyles.None, CultureInfo.InvariantCulture, out var turn)
                 && await Keep(request, origin, number, AsSent + turn, cancellation)
-                    ? Path
+                    ? "ulagret"
                     : "ferdig",
             MediaType = "text/plain; charset=utf-8",
         };
@@ -197,16 +200,16 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         var page = FormOrigin.IsOfTheDesk(request.Text("side"), request.At) ? request.Text("side") : request.At.Home;
         switch (request.Button)
         {
-            case "hent":
+            case UnsavedTextButtons.Restore:
                 return DeskResponse.To(
                     await texts.Restore(by, organisation, text, cancellation) is { } back ? AddressOf(back) : page
                 );
-            case "slett":
+            case UnsavedTextButtons.Erase:
                 await texts.End(by, organisation, text, continued: null, EndOfText.Discarded, cancellation);
-                return DeskResponse.To(page, "slettet");
+                return DeskResponse.To(page, SharedMessages.Deleted);
             default:
                 await texts.MoveToBin(by, organisation, text, request.LineOrNull("fortsatt", 100), cancellation);
-                return DeskResponse.To(page, "kastet");
+                return DeskResponse.To(page, SharedMessages.Discarded);
         }
     }
 

@@ -1,5 +1,7 @@
 using NetworkBackend.Updates;
+using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Responses;
 
 namespace NetworkBackend.Web.Desk.Updates;
 
@@ -9,13 +11,16 @@ namespace NetworkBackend.Web.Desk.Updates;
 public sealed record AnnouncementModel(UpdateView Update, Announced Source)
 {
     internal string SectionOfSource(DeskContext at) =>
-        Source.Activity is null ? $"{at.Home}/svar" : $"{at.Home}/aktiviteter";
+        Source.Activity is null ? at.Links.Responses : at.Links.Activities;
 
     /// <summary>Its page at the desk, or on the site for an organisation that has no part in it.</summary>
     internal string AddressOfSource(DeskContext at) =>
-        Update.Full
-            ? $"{SectionOfSource(at)}/{Source.Activity?.Value ?? Source.Consultation?.Value}"
-            : at.Site.Links.Of(Source);
+        Source switch
+        {
+            _ when !Update.Full => at.Site.Links.Of(Source),
+            { Activity: { } activity } => at.Links.Activity(activity),
+            _ => at.Links.Response(Source.Consultation.GetValueOrDefault()),
+        };
 }
 
 /// <summary>Leads from an announcement to its source, because a change of the copy would not reach it.</summary>

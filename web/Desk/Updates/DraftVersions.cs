@@ -30,7 +30,7 @@ internal sealed class DraftVersions(IGrainFactory grains) : IWrittenTogether
 
         var grain = grains.Update(id);
         var title = update.Content.Texts.FirstOrDefault()?.Title ?? "";
-        var address = $"{request.At.Home}/saker/{id}";
+        var address = request.At.Links.Update(id);
         if (request.Values["del"] == Published && update.State == UpdateState.Published)
         {
             return new(title, address, update.Revision)

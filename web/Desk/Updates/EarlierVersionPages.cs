@@ -6,6 +6,7 @@ using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Desk.Versions;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 using static NetworkBackend.Web.Desk.Updates.AnnouncementPages;
@@ -29,42 +30,39 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
     /// <summary>The most versions on the page: the newest ones.</summary>
     private const int Most = 100;
 
-    /// <summary>The button that makes an earlier text the current one.</summary>
-    public const string Back = "tilbake";
-
     public ImmutableArray<DeskPage> Pages =>
         [
             new(
                 "earlierVersionsPage",
                 "GET",
-                "/desk/{organisation}/saker/{id}/versjoner",
+                UpdateLinks.Route.Versions,
                 Role.Editor,
                 UnlessAnnouncement(With(Own, List))
             ),
             new(
                 "eraseEarlierVersions",
                 "POST",
-                "/desk/{organisation}/saker/{id}/versjoner",
+                UpdateLinks.Route.Versions,
                 Role.Editor,
                 UnlessAnnouncement(With(Own, EraseAll))
             ),
             new(
                 "earlierVersionPage",
                 "GET",
-                "/desk/{organisation}/saker/{id}/versjoner/{versjon}",
+                UpdateLinks.Route.Version("{versjon}"),
                 Role.Editor,
                 UnlessAnnouncement(renderer.Shows<EarlierVersionPage, EarlierVersionModel>(Find))
             ),
             new(
                 "eraseEarlierVersion",
                 "POST",
-                "/desk/{organisation}/saker/{id}/versjoner/{versjon}",
+                UpdateLinks.Route.Version("{versjon}"),
                 Role.Editor,
                 UnlessAnnouncement(With(Find, Change))
             )
             {
                 Publishes = Public,
-                Buttons = [Back],
+                Buttons = [UpdateButtons.RestoreVersion],
             },
         ];
 
@@ -98,7 +96,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
     {
         var erased = await grains.Update(update.Id).EraseEarlier(request.Command(), revision: null, cancellation);
         return erased.Succeeded
-            ? DeskResponse.To($"{request.At.Home}/saker/{update.Id}/versjoner", "slettet")
+            ? DeskResponse.To(request.At.Links.Update(update.Id).Versions, SharedMessages.Deleted)
             : await List(request.With(erased.Refusal), update, cancellation);
     }
 
@@ -109,7 +107,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
         CancellationToken cancellation
     )
     {
-        if (request.Button == Back)
+        if (request.Button == UpdateButtons.RestoreVersion)
         {
             // No centre's name stands under a text that it did not accept, so the others are asked about this one.
             UpdateChange change = new(
@@ -128,7 +126,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
                 .Update(found.Update.Id)
                 .Revise(request.Command(expected: found.Update.Version), change, cancellation);
             return taken.Succeeded
-                ? DeskResponse.To($"{request.At.Home}/saker/{found.Update.Id}", "lagret")
+                ? DeskResponse.To(request.At.Links.Update(found.Update.Id), SharedMessages.Saved)
                 : await renderer.Desk<EarlierVersionPage>(request.At.With(taken.Refusal), found);
         }
 
@@ -136,7 +134,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
             await grains.Update(found.Update.Id).EraseEarlier(request.Command(), found.Version.Number, cancellation)
         ).Refusal;
         return refusal is null
-            ? DeskResponse.To($"{request.At.Home}/saker/{found.Update.Id}/versjoner", "slettet")
+            ? DeskResponse.To(request.At.Links.Update(found.Update.Id).Versions, SharedMessages.Deleted)
             : await renderer.Desk<EarlierVersionPage>(request.At.With(refusal), found);
     }
 
@@ -197,7 +195,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
     private async Task<PublicForm?> Public(DeskRequest request, CancellationToken cancellation)
     {
         if (
-            request.Button != Back
+            request.Button != UpdateButtons.RestoreVersion
             || request.Id<UpdateId>() is not { } id
             || request.NumberInPath("versjon") is not { } number
         )

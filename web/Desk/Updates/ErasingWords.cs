@@ -21,7 +21,7 @@ internal static class ErasingWords
             "Also erase what it said before, for good"];
 
         /// <summary>What that does to an item.</summary>
-        public string EraseOldOfItem => words[
+        public string EraseOldOfUpdate => words[
             "Uten dette kan alle fortsatt lese det som har vært publisert. Med dette blir tidligere tekster, bilder og filer i saken borte, også for dere.",
             "Utan dette kan alle framleis lese det som har vore publisert. Med dette blir tidlegare tekstar, bilde og filer i saka borte, òg for dykk.",
             "Without this, anyone can still read what was published. With it, the update’s earlier texts, pictures and files are gone, for you too."];

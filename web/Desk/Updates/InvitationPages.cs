@@ -4,6 +4,7 @@ using NetworkBackend.Members;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Tasks;
+using NetworkBackend.Web.Desk.Words;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
 namespace NetworkBackend.Web.Desk.Updates;
@@ -30,55 +31,55 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("answerItem", "POST", "/desk/{organisation}/saker/{id}/svar", Role.Editor, With<UpdateId>(Answer))
+            new("answerItem", "POST", UpdateLinks.Route.Answer, Role.Editor, With<UpdateId>(Answer))
             {
                 ButtonName = "svar",
-                Buttons = ["ja", "nei", "trekk", "ta-tilbake", "igjen", "slett", "lest"],
+                Buttons = ConsentButtons.All,
             },
         ];
 
     /// <summary>Handles the buttons below an item and in the list of tasks.</summary>
     private async Task<DeskResponse> Answer(DeskRequest request, UpdateId id, CancellationToken cancellation)
     {
-        var item = $"{request.At.Home}/saker/{id}";
+        var address = request.At.Links.Update(id);
         var update = grains.Update(id);
         var about = OrganisationId.TryFrom(request.Text("senter"), out var named) ? named : request.Organisation;
         switch (request.Text("svar"))
         {
-            case "ta-tilbake":
+            case ConsentButtons.TakeBackQuestion:
                 var taken = await update.TakeBack(request.Command(), about, cancellation);
-                return taken.Succeeded ? DeskResponse.To($"{item}?{TakenBack}=ja") : TooLate(item);
-            case "igjen":
+                return taken.Succeeded ? DeskResponse.To($"{address}?{TakenBack}=ja") : TooLate(address);
+            case ConsentButtons.AskAgain:
                 UpdateChange change = new(Texts: null, Topics: null, Tags: null, Networks: null, Invite: null);
                 var asked = await update.Revise(request.Command(), change with { AskAgain = [about] }, cancellation);
-                return asked.Succeeded ? DeskResponse.To(item, "spurt-igjen") : TooLate(item);
-            case "slett":
+                return asked.Succeeded ? DeskResponse.To(address, UpdateMessages.AskedAgain) : TooLate(address);
+            case ConsentButtons.EraseWords:
                 var erased = await update.RedactComments(request.Command(), about, cancellation);
-                return erased.Succeeded ? DeskResponse.To(item, "slettet") : TooLate(item);
-            case "lest":
+                return erased.Succeeded ? DeskResponse.To(address, SharedMessages.Deleted) : TooLate(address);
+            case ConsentButtons.Acknowledge:
                 await update.Read(request.Command(), request.Organisation, cancellation);
                 return DeskResponse.To(request.At.Home);
-            case "trekk" when await AnnouncementPages.AnnouncementIn(request, cancellation) is not null:
+            case ConsentButtons.Withdraw when await AnnouncementPages.AnnouncementIn(request, cancellation) is not null:
                 // The text would still name them. Its page leads to the source.
-                return DeskResponse.To(item);
-            case "ja" or "nei" or "trekk":
-                return await Answer(request, id, item, cancellation);
+                return DeskResponse.To(address);
+            case ConsentButtons.Accept or ConsentButtons.Decline or ConsentButtons.Withdraw:
+                return await Answer(request, id, address, cancellation);
             default:
-                return DeskResponse.To(item);
+                return DeskResponse.To(address);
         }
     }
 
     private async Task<DeskResponse> Answer(
         DeskRequest request,
         UpdateId id,
-        string item,
+        string address,
         CancellationToken cancellation
     )
     {
         var answer = request.Text("svar") switch
         {
-            "ja" => ConsentAnswer.Accept,
-            "trekk" => ConsentAnswer.Withdraw,
+            ConsentButtons.Accept => ConsentAnswer.Accept,
+            ConsentButtons.Withdraw => ConsentAnswer.Withdraw,
             _ => ConsentAnswer.Decline,
         };
         var outcome = await grains
@@ -96,18 +97,22 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
         if (!outcome.Succeeded)
         {
             var isOvertaken = outcome.Refusal.Code == "consent.new_content";
-            return isOvertaken ? DeskResponse.To($"{item}?{Overtaken}=ja") : TooLate(item);
+            return isOvertaken ? DeskResponse.To($"{address}?{Overtaken}=ja") : TooLate(address);
         }
 
         // The item's page also lets them change the answer.
         return outcome.Value.Centres.First(centre => centre.Id == request.Organisation).Consent switch
         {
             ConsentState.Accepted => TaskPages.AfterAccepting(request.At, id.Value),
-            ConsentState.Withdrawn => DeskResponse.To(item, "navnet-borte"),
-            _ => DeskResponse.To(item, "nei"),
+            ConsentState.Withdrawn => DeskResponse.To(address, UpdateMessages.ConsentWithdrawn),
+            _ => DeskResponse.To(address, SharedMessages.Declined),
         };
     }
 
     /// <summary>Says that nothing was recorded. What somebody wrote stays among their unsaved texts.</summary>
-    private static DeskResponse TooLate(string item) => DeskResponse.To(item, "endret") with { HasSaved = false };
+    private static DeskResponse TooLate(string address) =>
+        DeskResponse.To(address, SharedMessages.TooLateToAnswer) with
+        {
+            HasSaved = false,
+        };
 }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Sources;
@@ -32,9 +31,9 @@ public sealed record UpdateListModel(
 
 /// <summary>Updates in a list.</summary>
 /// <param name="Status">Their status; null for any.</param>
-/// <param name="Items">The updates.</param>
+/// <param name="Updates">The updates.</param>
 /// <param name="HasMore">True if there are more than these.</param>
-public sealed record UpdateGroup(UpdateStatus? Status, ImmutableArray<StaffUpdate> Items, bool HasMore)
+public sealed record UpdateGroup(UpdateStatus? Status, ImmutableArray<StaffUpdate> Updates, bool HasMore)
 {
     /// <summary>The cursor of the next page: planned updates are shown in another order.</summary>
     public UpdateCursor? Last { get; init; }
@@ -46,7 +45,10 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
     private const int PageSize = 20;
 
     public static DeskMenuEntry Menu { get; } =
-        new(2, "/saker", at => at.Words.News) { Help = it => [.. it.HelpWithNews, .. it.HelpWithSources] };
+        new(2, links => links.Updates, at => at.Words.News)
+        {
+            Help = it => [.. it.HelpWithNews, .. it.HelpWithSources],
+        };
 
     public static DeskMenuEntry MenuOfMembers { get; } =
         Menu with
@@ -58,8 +60,8 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("itemsPage", "GET", "/desk/{organisation}/saker", Role.Reader, List),
-        new("searchItems", "POST", "/desk/{organisation}/saker", Role.Reader, List) { KeepsNothing = true, HasPersonalData = true },
+        new("itemsPage", "GET", DeskLinks.Routes.Updates, Role.Reader, List),
+        new("searchItems", "POST", DeskLinks.Routes.Updates, Role.Reader, List) { KeepsNothing = true, HasPersonalData = true },
     ];
 
     /// <summary>The keys of the statuses in URLs.</summary>
@@ -107,7 +109,7 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
                 Group(request, new(request.Organisation, status, Words: null, Update: null), null, cancellation)
             )
         );
-        return new("", Status: null, [.. groups.Where(group => !group.Items.IsEmpty)], Older: null);
+        return new("", Status: null, [.. groups.Where(group => !group.Updates.IsEmpty)], Older: null);
     }
 
     private async Task<UpdateListModel> Page(
@@ -158,7 +160,7 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
         StaffUpdateFilter filter = new(request.Organisation, null, address is null ? sought : null, address);
         var group = await Group(request, filter, before, cancellation);
         var other =
-            address is { } id && group.Items.IsEmpty
+            address is { } id && group.Updates.IsEmpty
                 ? (await grains.Update(id).Get(request.By, cancellation)).Value
                 : null;
         return new(sought, null, [group], Older(request, group, filter: ""))
@@ -178,7 +180,7 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
         var shown = found[..Math.Min(PageSize, found.Length)];
         return new(
             filter.Status,
-            filter.Status == UpdateStatus.Planned ? [.. shown.OrderBy(item => item.At)] : shown,
+            filter.Status == UpdateStatus.Planned ? [.. shown.OrderBy(update => update.At)] : shown,
             found.Length > PageSize
         )
         {
@@ -188,9 +190,6 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
 
     private static string? Older(DeskRequest request, UpdateGroup group, string filter) =>
         group is { HasMore: true, Last: { } last }
-            ? string.Create(
-                CultureInfo.InvariantCulture,
-                $"{request.At.Home}/saker?{filter}eldre={last.Dated.UtcTicks}_{last.Id}"
-            )
+            ? $"{request.At.Links.Updates}?{filter}eldre={last.Dated.UtcTicks}_{last.Id}"
             : null;
 }

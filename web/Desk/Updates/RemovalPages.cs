@@ -4,6 +4,7 @@ using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 using static NetworkBackend.Web.Desk.Updates.AnnouncementPages;
@@ -20,13 +21,13 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("removalPage", "GET", "/desk/{organisation}/saker/{id}/fjern", Role.Editor,
+        new("removalPage", "GET", UpdateLinks.Route.Remove, Role.Editor,
             UnlessAnnouncement(renderer.Shows<WithdrawPage, UpdateView>(Own))),
-        new("removeItem", "POST", "/desk/{organisation}/saker/{id}/fjern", Role.Editor, With(Own, Remove)),
-        new("removedItemPage", "GET", "/desk/{organisation}/saker/{id}/fjernet", Role.Reader, ShowRemoved),
-        new("correctWithdrawal", "POST", "/desk/{organisation}/saker/{id}/grunn", Role.Editor, With(Own, CorrectReason)),
-        new("restoreItem", "POST", "/desk/{organisation}/saker/{id}/tilbake", Role.Editor, With(Own, Restore)),
-        new("copyItem", "POST", "/desk/{organisation}/saker/{id}/ny", Role.Editor,
+        new("removeItem", "POST", UpdateLinks.Route.Remove, Role.Editor, With(Own, Remove)),
+        new("removedItemPage", "GET", UpdateLinks.Route.Removed, Role.Reader, ShowRemoved),
+        new("correctWithdrawal", "POST", UpdateLinks.Route.WithdrawalReason, Role.Editor, With(Own, CorrectReason)),
+        new("restoreItem", "POST", UpdateLinks.Route.Restore, Role.Editor, With(Own, Restore)),
+        new("copyItem", "POST", UpdateLinks.Route.Copy, Role.Editor,
             UnlessAnnouncement(Copy)),
     ];
 
@@ -48,8 +49,8 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         }
 
         return erases && outcome.Value.Content.Texts.IsEmpty
-            ? DeskResponse.To($"{request.At.Home}/saker", "sak-slettet")
-            : DeskResponse.To($"{request.At.Home}/saker/{update.Id}/fjernet") with
+            ? DeskResponse.To(request.At.Links.Updates, UpdateMessages.Erased)
+            : DeskResponse.To(request.At.Links.Update(update.Id).Removed) with
             {
                 HasSaved = true,
             }; // this page says what has happened
@@ -110,9 +111,11 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
 
         var reason = request.At.Words.AnnouncementErased;
         var erased = await grains.Update(model.Update.Id).Erase(request.Command(), reason, cancellation);
-        var done = model.Source.Activity is null ? "teksten-star" : "aktiviteten-star";
+        var done = model.Source.Activity is null
+            ? UpdateMessages.JointTextAnnouncementErased
+            : UpdateMessages.ActivityAnnouncementErased;
         return erased.Succeeded
-            ? DeskResponse.To($"{request.At.Home}/saker/{model.Update.Id}", done)
+            ? DeskResponse.To(request.At.Links.Update(model.Update.Id), done)
             : await renderer.Desk<AnnouncementPage>(request.At.With(erased.Refusal), model);
     }
 
@@ -127,7 +130,7 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
                 ? update
                 : await grains.Update(update.Id).Withdraw(request.Command(), ReasonIn(request), cancellation);
         return corrected.Succeeded
-            ? DeskResponse.To($"{request.At.Home}/saker/{update.Id}/fjernet", "lagret")
+            ? DeskResponse.To(request.At.Links.Update(update.Id).Removed, SharedMessages.Saved)
             : await Removed(request.With(corrected.Refusal), update, cancellation);
     }
 
@@ -137,14 +140,14 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         var update = await Own(request, cancellation);
         return update is { State: UpdateState.Withdrawn or UpdateState.Deleted }
             ? await Removed(request, update, cancellation)
-            : DeskResponse.To(update is null ? $"{request.At.Home}/saker" : $"{request.At.Home}/saker/{update.Id}");
+            : DeskResponse.To(update is null ? request.At.Links.Updates : request.At.Links.Update(update.Id));
     }
 
     private async Task<DeskResponse> Restore(DeskRequest request, UpdateView update, CancellationToken cancellation)
     {
         var restored = await grains.Update(update.Id).Restore(request.Command(), cancellation);
         return restored.Succeeded
-            ? DeskResponse.To($"{request.At.Home}/saker/{update.Id}")
+            ? DeskResponse.To(request.At.Links.Update(update.Id))
             : await Removed(request.With(restored.Refusal), update, cancellation);
     }
 
@@ -156,7 +159,7 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
     {
         if (await Own(request, cancellation) is not { State: UpdateState.Withdrawn } update)
         {
-            return DeskResponse.To($"{request.At.Home}/saker");
+            return DeskResponse.To(request.At.Links.Updates);
         }
 
         UpdateDraft copy = new(request.Organisation, new(Texts: [], Topics: [], Tags: [], Networks: []), Invite: [])
@@ -166,7 +169,7 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         var id = request.Made<UpdateId>("upd");
         var drafted = await grains.Update(id).Draft(request.Command(), copy, cancellation);
         return drafted.Succeeded
-            ? DeskResponse.To($"{request.At.Home}/saker/{id}", "lagret")
+            ? DeskResponse.To(request.At.Links.Update(id), SharedMessages.Saved)
             : await Removed(request.With(drafted.Refusal), update, cancellation);
     }
 

@@ -26,7 +26,7 @@ internal static class RemovingWords
         /// <summary>Above a withdrawn update; the day follows.</summary>
         public string TakenBackOn => words[
             "Saken ble trukket tilbake", "Saka vart trekt tilbake", "The update was withdrawn on"];
-        public string CopyItem => words["Lag ny sak av denne", "Lag ny sak av denne", "Make a new update from this"];
+        public string CopyUpdate => words["Lag ny sak av denne", "Lag ny sak av denne", "Make a new update from this"];
         public string CopyingMeans => words[
             "Den nye saken blir et utkast med samme tekst og bilde.",
             "Den nye saka blir eit utkast med same tekst og bilde.",

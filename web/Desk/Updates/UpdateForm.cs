@@ -121,16 +121,16 @@ internal static class UpdateForm
 
     /// <summary>True for the buttons that save nothing: the preview, another language, and moving a picture.</summary>
     public static bool OnlyShows(DeskRequest request) =>
-        request.Button == "vis" || request.Has("sprak") || request.Has(PictureOrder.Move);
+        request.Button == UpdateButtons.Preview || request.Has("sprak") || request.Has(PictureOrder.Move);
 
     /// <summary>When the form publishes; null to leave that as it is. A plan stays when something is corrected, unless its time is removed.</summary>
     public static Publication? PublicationIn(DeskRequest request, UpdateView? saved) =>
         (request.Button, request.Time("nar")) switch
         {
-            ("publiser", { } time) => new(time),
-            ("publiser" or "na", _) => Publication.Now,
+            (UpdateButtons.Publish, { } time) => new(time),
+            (UpdateButtons.Publish or UpdateButtons.PublishNow, _) => Publication.Now,
             _ when saved?.PublishAt is null => null,
-            (not "uten", { } time) => new(time),
+            (not UpdateButtons.Unschedule, { } time) => new(time),
             _ => Publication.Unscheduled,
         };
 

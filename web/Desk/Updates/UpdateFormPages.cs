@@ -53,11 +53,17 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("newItem", "GET", "/desk/{organisation}/saker/ny", Role.Editor, Begin),
-            new("itemPage", "GET", "/desk/{organisation}/saker/{id}", Role.Reader, With<UpdateId>(Show)),
-            new("saveItem", "POST", "/desk/{organisation}/saker/{id}", Role.Editor, Save)
+            new("newItem", "GET", DeskLinks.Routes.NewUpdate, Role.Editor, Begin),
+            new("itemPage", "GET", UpdateLinks.Route, Role.Reader, With<UpdateId>(Show)),
+            new("saveItem", "POST", UpdateLinks.Route, Role.Editor, Save)
             {
-                Buttons = ["publiser", "na", "uten", "vis"],
+                Buttons =
+                [
+                    UpdateButtons.Publish,
+                    UpdateButtons.PublishNow,
+                    UpdateButtons.Unschedule,
+                    UpdateButtons.Preview,
+                ],
                 TakesFiles = true,
             },
         ];
@@ -71,7 +77,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         }
 
         var query = request.Query.ContainsKey(Joint) ? $"?{Joint}=ja" : NetworkChoice.QueryOf(request);
-        return DeskResponse.To($"{request.At.Home}/saker/{DeskRequest.NewId("upd")}{query}");
+        return DeskResponse.To($"{request.At.Links.Update(new(DeskRequest.NewId("upd")))}{query}");
     }
 
     private async Task<DeskResponse> Show(DeskRequest request, UpdateId id, CancellationToken cancellation)
@@ -91,12 +97,12 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             || (found.Value is { State: UpdateState.Withdrawn } gone && gone.Owner == request.Organisation)
         )
         {
-            return DeskResponse.To($"{request.At.Home}/saker/{id}/fjernet");
+            return DeskResponse.To(request.At.Links.Update(id).Removed);
         }
 
         if (found is { Succeeded: false, Refusal.Kind: not RefusalKind.NotFound })
         {
-            return DeskResponse.To($"{request.At.Home}/saker");
+            return DeskResponse.To(request.At.Links.Updates);
         }
 
         if (
@@ -109,7 +115,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         )
         {
             return found.Value.Content.Texts.IsEmpty
-                ? DeskResponse.To($"{request.At.Home}/saker")
+                ? DeskResponse.To(request.At.Links.Updates)
                 : await Shown(request, found.Value, cancellation);
         }
 
@@ -127,24 +133,24 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             return await editor.Saves<UpdateFormPage, UpdateFormModel>(Load, Write)(request, cancellation);
         }
 
-        if (!request.Has(OnlyAnnouncement) || request.Button != "publiser")
+        if (!request.Has(OnlyAnnouncement) || request.Button != UpdateButtons.Publish)
         {
             return DeskResponse.To(announcement.AddressOfSource(request.At));
         }
 
         var published = await grains.Update(announcement.Update.Id).Publish(request.Command(), cancellation);
         return published.Succeeded
-            ? DeskResponse.To(request.Path, "publisert")
+            ? DeskResponse.To(request.Path, UpdateMessages.Published)
             : await renderer.Desk<AnnouncementPage>(request.At.With(published.Refusal), announcement);
     }
 
     /// <summary>Adds to the success message which centres are asked now.</summary>
-    private static DeskContext WithQuestions(DeskRequest request, UpdateView? item)
+    private static DeskContext WithQuestions(DeskRequest request, UpdateView? update)
     {
         var words = request.At.Words;
         ImmutableArray<OrganisationId> asked =
         [
-            .. (item?.Centres ?? [])
+            .. (update?.Centres ?? [])
                 .Where(centre => centre.Consent == ConsentState.Invited)
                 .Select(centre => centre.Id),
         ];
@@ -158,12 +164,12 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     }
 
     /// <summary>Whoever opens an item has read the others' answers or corrections, which then leave the list of tasks.</summary>
-    private async Task MarkRead(DeskRequest request, UpdateView? item, CancellationToken cancellation)
+    private async Task MarkRead(DeskRequest request, UpdateView? update, CancellationToken cancellation)
     {
-        if (item is not null && request.At.MayEdit && item.Unread.Contains(request.Organisation))
+        if (update is not null && request.At.MayEdit && update.Unread.Contains(request.Organisation))
         {
-            var command = request.Command(string.Create(CultureInfo.InvariantCulture, $":read-{item.Version}"));
-            await grains.Update(item.Id).Read(command, request.Organisation, cancellation);
+            var command = request.Command(string.Create(CultureInfo.InvariantCulture, $":read-{update.Version}"));
+            await grains.Update(update.Id).Read(command, request.Organisation, cancellation);
         }
     }
 
@@ -199,7 +205,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     {
         var request = edit.Request;
         var update = grains.Update(model.Id);
-        var publishes = edit.Request.Button is "publiser" or "na";
+        var publishes = edit.Request.Button is UpdateButtons.Publish or UpdateButtons.PublishNow;
         var content = model.Form.Bind(request).WithPictures(model.Gallery.Pictures(edit)) with { Files = edit.Files };
         if (UpdateForm.OnlyShows(request))
         {
@@ -207,7 +213,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
                 request.At,
                 model with
                 {
-                    Preview = request.Button == "vis" ? content : null,
+                    Preview = request.Button == UpdateButtons.Preview ? content : null,
                 }
             );
         }
@@ -267,9 +273,9 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
                 address,
                 view switch
                 {
-                    { PublishAt: not null } => "planlagt",
-                    _ when publishes => "publisert",
-                    _ => request.Text("nar").Length > 0 ? "ikke-planlagt" : "lagret",
+                    { PublishAt: not null } => UpdateMessages.Scheduled,
+                    _ when publishes => UpdateMessages.Published,
+                    _ => request.Text("nar").Length > 0 ? UpdateMessages.NotScheduled : SharedMessages.Saved,
                 }
             )
         );

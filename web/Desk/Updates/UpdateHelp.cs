@@ -16,9 +16,9 @@ internal static class UpdateHelp
         [
             new(words["Publisere en sak", "Publisere ei sak", "Publish an update"],
                 words[
-                    $"Velg **{words.WriteAnItem}**. Skriv, eller lim inn fra Word eller e-post. Legg til et bilde hvis du har.",
-                    $"Vel **{words.WriteAnItem}**. Skriv, eller lim inn frå Word eller e-post. Legg til eit bilde om du har.",
-                    $"Choose **{words.WriteAnItem}**. Type, or paste from Word or an e-mail. Add a picture if you have one."],
+                    $"Velg **{words.WriteAnUpdate}**. Skriv, eller lim inn fra Word eller e-post. Legg til et bilde hvis du har.",
+                    $"Vel **{words.WriteAnUpdate}**. Skriv, eller lim inn frå Word eller e-post. Legg til eit bilde om du har.",
+                    $"Choose **{words.WriteAnUpdate}**. Type, or paste from Word or an e-mail. Add a picture if you have one."],
                 words[
                     $"Trykk på **{words.Publish}**. Saken er på nettstedet med en gang, fra senteret deres alene.",
                     $"Trykk på **{words.Publish}**. Saka er på nettstaden med ein gong, frå senteret dykkar åleine.",
@@ -69,9 +69,9 @@ internal static class UpdateHelp
                     $"You can change your minds: **{words.TakeOurNameAway}**."]),
             new(words["Rette en feil", "Rette ein feil", "Correct a mistake"],
                 words[
-                    $"Åpne saken under **{words.News}**, velg **{words.CorrectItem}**, og trykk til slutt på **{words.SaveChange}**.",
-                    $"Opne saka under **{words.News}**, vel **{words.CorrectItem}**, og trykk til slutt på **{words.SaveChange}**.",
-                    $"Open the update under **{words.News}**, choose **{words.CorrectItem}**, and finish with **{words.SaveChange}**."],
+                    $"Åpne saken under **{words.News}**, velg **{words.CorrectUpdate}**, og trykk til slutt på **{words.SaveChange}**.",
+                    $"Opne saka under **{words.News}**, vel **{words.CorrectUpdate}**, og trykk til slutt på **{words.SaveChange}**.",
+                    $"Open the update under **{words.News}**, choose **{words.CorrectUpdate}**, and finish with **{words.SaveChange}**."],
                 words[
                     $"Står andre sentre bak saken? Velg **{words.OnlyCorrection}** for skrivefeil. Navnene deres blir stående.",
                     $"Står andre senter bak saka? Vel **{words.OnlyCorrection}** for skrivefeil. Namna deira blir ståande.",
@@ -131,9 +131,9 @@ internal static class UpdateHelp
                     $"Søk under **{words.News}** med ord eller med adressa til saka. Du finn òg utkast og det de har teke bort.",
                     $"Search under **{words.News}** by words or by the update’s address. You also find drafts and what you have removed."],
                 words[
-                    $"Er saken tatt bort, gir **{words.CopyItem}** et nytt utkast. **{words.EraseNow}** sletter den med en gang.",
-                    $"Er saka teken bort, gjev **{words.CopyItem}** eit nytt utkast. **{words.EraseNow}** slettar henne med ein gong.",
-                    $"If it was removed, **{words.CopyItem}** gives a new draft. **{words.EraseNow}** erases it at once."],
+                    $"Er saken tatt bort, gir **{words.CopyUpdate}** et nytt utkast. **{words.EraseNow}** sletter den med en gang.",
+                    $"Er saka teken bort, gjev **{words.CopyUpdate}** eit nytt utkast. **{words.EraseNow}** slettar henne med ein gong.",
+                    $"If it was removed, **{words.CopyUpdate}** gives a new draft. **{words.EraseNow}** erases it at once."],
                 words[
                     $"**{words.CorrectReason}** endrer det dere skrev om hvorfor den ble tatt bort.",
                     $"**{words.CorrectReason}** endrar det de skreiv om kvifor ho vart teken bort.",

@@ -29,7 +29,7 @@ internal static class UpdateListWords
         /// <summary>Before a time: when a deleted draft is erased.</summary>
         public string GoneOn => words["Borte for godt", "Borte for godt", "Gone for good on"];
         public string News => words["Saker", "Saker", "Updates"];
-        public string NoItems => words[
+        public string NoUpdates => words[
             "Dere har ikke skrevet noen saker ennå.",
             "De har ikkje skrive nokon saker enno.",
             "You have not written any updates yet."];

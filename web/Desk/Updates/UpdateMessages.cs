@@ -6,6 +6,54 @@ namespace NetworkBackend.Web.Desk.Updates;
 /// <summary>What the desk says about updates.</summary>
 internal sealed class UpdateMessages : IDeskMessages
 {
+    public static DeskMessage Published { get; } =
+        new("publisert", "Saken er publisert.", "Saka er publisert.", "The update is published.");
+
+    public static DeskMessage Scheduled { get; } = new(
+        "planlagt",
+        "Saken blir publisert når tiden kommer.",
+        "Saka blir publisert når tida kjem.",
+        "The update will be published when the time comes.");
+
+    public static DeskMessage NotScheduled { get; } = new(
+        "ikke-planlagt",
+        "Lagret, og ikke planlagt. Trykk «Publiser» når saken skal ut, også på et senere tidspunkt.",
+        "Lagra, og ikkje planlagt. Trykk «Publiser» når saka skal ut, òg på eit seinare tidspunkt.",
+        "Saved, and not scheduled. Press ‘Publish’ when it should go out, also for a later time.");
+
+    public static DeskMessage Erased { get; } = new(
+        "sak-slettet",
+        "Saken er slettet for godt, med alle tidligere versjoner.",
+        "Saka er sletta for godt, med alle tidlegare versjonar.",
+        "The update is erased for good, with all its earlier versions.");
+
+    public static DeskMessage ActivityAnnouncementErased { get; } = new(
+        "aktiviteten-star",
+        "Nyheten er slettet. Aktiviteten og siden dens er som før.",
+        "Nyheita er sletta. Aktiviteten og sida hans er som før.",
+        "The news is erased. The activity and its page are unchanged.");
+
+    public static DeskMessage JointTextAnnouncementErased { get; } = new(
+        "teksten-star",
+        "Nyheten er slettet. Selve teksten står fortsatt på nettstedet.",
+        "Nyheita er sletta. Sjølve teksten står framleis på nettstaden.",
+        "The news is erased. The text itself is still on the site.");
+
+    public static DeskMessage ConsentWithdrawn { get; } = new(
+        "navnet-borte",
+        "Navnet deres står ikke lenger på saken. Selve teksten er som før.",
+        "Namnet dykkar står ikkje lenger på saka. Sjølve teksten er som før.",
+        "Your name is no longer on the update. The text itself is unchanged.");
+
+    public static DeskMessage AskedAgain { get; } = new(
+        "spurt-igjen",
+        "Dere har spurt dem igjen.",
+        "De har spurt dei igjen.",
+        "You have asked them again.");
+
+    public static DeskMessage Withdrawn { get; } =
+        new("trukket", "Saken er trukket tilbake.", "Saka er trekt tilbake.", "The update is withdrawn.");
+
     public ImmutableArray<DeskMessage> Tasks =>
     [
         new("update.invited", "Står dere bak dette?", "Står de bak dette?", "Do you stand behind this?"),
@@ -21,47 +69,6 @@ internal sealed class UpdateMessages : IDeskMessages
             "Retta sak med namnet dykkar",
             "A corrected update with your name on it"),
         new("update.draft", "Utkast", "Utkast", "Draft"),
-    ];
-
-    public ImmutableArray<DeskMessage> Done =>
-    [
-        new("publisert", "Saken er publisert.", "Saka er publisert.", "The update is published."),
-        new(
-            "planlagt",
-            "Saken blir publisert når tiden kommer.",
-            "Saka blir publisert når tida kjem.",
-            "The update will be published when the time comes."),
-        new(
-            "ikke-planlagt",
-            "Lagret, og ikke planlagt. Trykk «Publiser» når saken skal ut, også på et senere tidspunkt.",
-            "Lagra, og ikkje planlagt. Trykk «Publiser» når saka skal ut, òg på eit seinare tidspunkt.",
-            "Saved, and not scheduled. Press ‘Publish’ when it should go out, also for a later time."),
-        new(
-            "sak-slettet",
-            "Saken er slettet for godt, med alle tidligere versjoner.",
-            "Saka er sletta for godt, med alle tidlegare versjonar.",
-            "The update is erased for good, with all its earlier versions."),
-        new(
-            "aktiviteten-star",
-            "Nyheten er slettet. Aktiviteten og siden dens er som før.",
-            "Nyheita er sletta. Aktiviteten og sida hans er som før.",
-            "The news is erased. The activity and its page are unchanged."),
-        new(
-            "teksten-star",
-            "Nyheten er slettet. Selve teksten står fortsatt på nettstedet.",
-            "Nyheita er sletta. Sjølve teksten står framleis på nettstaden.",
-            "The news is erased. The text itself is still on the site."),
-        new(
-            "navnet-borte",
-            "Navnet deres står ikke lenger på saken. Selve teksten er som før.",
-            "Namnet dykkar står ikkje lenger på saka. Sjølve teksten er som før.",
-            "Your name is no longer on the update. The text itself is unchanged."),
-        new(
-            "spurt-igjen",
-            "Dere har spurt dem igjen.",
-            "De har spurt dei igjen.",
-            "You have asked them again."),
-        new("trukket", "Saken er trukket tilbake.", "Saka er trekt tilbake.", "The update is withdrawn."),
     ];
 
     public ImmutableArray<DeskMessage> Refusals =>

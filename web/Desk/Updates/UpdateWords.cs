@@ -7,9 +7,9 @@ internal static class UpdateWords
 {
     extension(DeskWords words)
     {
-        public string WriteAnItem => words["Skriv en sak", "Skriv ei sak", "Write an update"];
-        public string FinishItem => words["Skriv ferdig", "Skriv ferdig", "Finish writing"];
-        public string CorrectItem => words["Rett saken", "Rett saka", "Edit the update"];
+        public string WriteAnUpdate => words["Skriv en sak", "Skriv ei sak", "Write an update"];
+        public string FinishUpdate => words["Skriv ferdig", "Skriv ferdig", "Finish writing"];
+        public string CorrectUpdate => words["Rett saken", "Rett saka", "Edit the update"];
         public string WithoutTitle => words["Uten tittel", "Utan tittel", "Untitled"];
         public string ComesOut => words["Publiseres", "Blir publisert", "To be published on"];
         public string Preview => words["Forhåndsvis", "Førehandsvis", "Preview"];

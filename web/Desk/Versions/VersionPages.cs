@@ -4,6 +4,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -23,7 +24,7 @@ public sealed record NamedVersion(VersionInList Version, string? Author);
 public sealed record VersionListModel(
     string Title,
     string Address,
-    string Here,
+    HistoryLinks Here,
     long Now,
     ImmutableArray<NamedVersion> Versions,
     long? Older
@@ -37,7 +38,7 @@ public sealed record VersionListModel(
 /// <param name="MayTakeBack">True if it can become the current one again.</param>
 public sealed record VersionModel(
     string Title,
-    string Here,
+    HistoryLinks Here,
     long Now,
     NamedVersion Version,
     ImmutableArray<(string Label, ImmutableArray<DifferenceRun> Runs)> Changes,
@@ -48,15 +49,14 @@ public sealed record VersionModel(
 internal sealed class VersionPages(IEnumerable<IWrittenTogether> kinds, IGrainFactory grains, PageRenderer renderer)
     : IDeskSection
 {
-    private const string Route = "/desk/{organisation}/versjoner/{slag}/{id}/{del}";
     private const int AtOnce = 50;
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("versionsPage", "GET", Route, Role.Editor, With(Find, List)),
-        new("versionPage", "GET", $"{Route}/{{versjon}}", Role.Editor, With(Find, Show)),
-        new("takeBackVersion", "POST", $"{Route}/{{versjon}}", Role.Editor, With(Find, TakeBack)) { Publishes = Public },
+        new("versionsPage", "GET", HistoryLinks.Route, Role.Editor, With(Find, List)),
+        new("versionPage", "GET", HistoryLinks.Route.Version("{versjon}"), Role.Editor, With(Find, Show)),
+        new("takeBackVersion", "POST", HistoryLinks.Route.Version("{versjon}"), Role.Editor, With(Find, TakeBack)) { Publishes = Public },
     ];
 
     private async Task<DeskResponse> List(DeskRequest request, VersionedText text, CancellationToken cancellation)
@@ -137,7 +137,7 @@ internal sealed class VersionPages(IEnumerable<IWrittenTogether> kinds, IGrainFa
             request.Number("versjon") == text.Now ? text.Expected : -1
         ) switch
         {
-            null => DeskResponse.To(text.Address, "lagret"),
+            null => DeskResponse.To(text.Address, SharedMessages.Saved),
             { Kind: RefusalKind.Stale } => await Show(
                 request.With(request.At.Words.ChangedSinceYouLooked),
                 text,

@@ -16,7 +16,7 @@ public sealed record VersionInList(long Number, Authorship By, bool IsErased);
 /// <summary>Names something that has earlier versions, as the parts of the path to them.</summary>
 public sealed record HistoryKey(string Kind, string Id, string Part = "alt")
 {
-    public string AddressAt(DeskContext at) => $"{at.Home}/versjoner/{Kind}/{Id}/{Part}";
+    internal HistoryLinks AddressAt(DeskContext at) => at.Links.History(Kind, Id, Part);
 }
 
 /// <summary>A kind of text that several people write, and whose earlier versions they can read and take back. Found by type.</summary>

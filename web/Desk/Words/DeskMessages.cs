@@ -4,7 +4,7 @@ using NetworkBackend.Generators;
 
 namespace NetworkBackend.Web.Desk.Words;
 
-/// <summary>A text that is found by a key.</summary>
+/// <summary>A text that is found by a key. A success message is a static property of its concept, and found by type.</summary>
 internal sealed record DeskMessage(string Key, string Bokmal, string Nynorsk, string English);
 
 /// <summary>What the desk says about a concept, by key. Found by type.</summary>
@@ -12,9 +12,6 @@ internal interface IDeskMessages
 {
     /// <summary>The descriptions of tasks, by type.</summary>
     ImmutableArray<DeskMessage> Tasks => [];
-
-    /// <summary>The success messages, by their key in <see cref="Layout.DeskResponse.DoneParameter"/>.</summary>
-    ImmutableArray<DeskMessage> Done => [];
 
     /// <summary>The error messages, by public error code.</summary>
     ImmutableArray<DeskMessage> Refusals => [];
@@ -28,14 +25,20 @@ internal static partial class DeskMessages
     static DeskMessages()
     {
         AddAll(all);
-        (Tasks, Done, Refusals) = (ByKey(it => it.Tasks), ByKey(it => it.Done), ByKey(it => it.Refusals));
+        Tasks = ByKey(it => it.Tasks);
+        Done = SuccessMessages().ToFrozenDictionary(it => it.Key, StringComparer.Ordinal);
+        Refusals = ByKey(it => it.Refusals);
     }
 
     public static FrozenDictionary<string, DeskMessage> Tasks { get; }
 
+    /// <summary>The success messages, by their key in <see cref="Layout.DeskResponse.DoneParameter"/>.</summary>
     public static FrozenDictionary<string, DeskMessage> Done { get; }
 
     public static FrozenDictionary<string, DeskMessage> Refusals { get; }
+
+    [AllValues]
+    private static partial IEnumerable<DeskMessage> SuccessMessages();
 
     [ForEachImplementation(typeof(IDeskMessages), nameof(Add))]
     private static partial void AddAll(List<IDeskMessages> messages);

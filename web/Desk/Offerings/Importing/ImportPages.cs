@@ -19,19 +19,13 @@ namespace NetworkBackend.Web.Desk.Offerings.Importing;
 /// </summary>
 internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    /// <summary>Publishes all rows that are clear.</summary>
-    public const string Publish = "publiser";
-
-    /// <summary>Saves them as drafts.</summary>
-    public const string Draft = "utkast";
-
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("offeringListPage", "GET", "/desk/{organisation}/tilbud/liste", Role.Editor, Show),
-            new("importOfferings", "POST", "/desk/{organisation}/tilbud/liste", Role.Editor, Answer)
+            new("offeringListPage", "GET", DeskLinks.Routes.ImportOfferings, Role.Editor, Show),
+            new("importOfferings", "POST", DeskLinks.Routes.ImportOfferings, Role.Editor, Answer)
             {
                 Publishes = Public,
-                Buttons = [Publish, Draft, "les"],
+                Buttons = ImportButtons.All,
             },
         ];
 
@@ -49,7 +43,7 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
     {
         var (list, error) = await Read(request, cancellation);
         var button = request.Button;
-        if (error is not null || button is not (Publish or Draft))
+        if (error is not null || button is not (ImportButtons.Publish or ImportButtons.Draft))
         {
             return await Page(request.At.With(error), list);
         }
@@ -77,11 +71,16 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
             .Select(row => new ListedOffering(request.Made<OfferingId>("off", $":{row.Number}"), row.Facts!));
         var results = await grains
             .OfferingImport(request.Organisation)
-            .Import(request.Command(), [.. offerings], button == Publish, cancellation);
+            .Import(request.Command(), [.. offerings], button == ImportButtons.Publish, cancellation);
         list = list with { Rows = list.Rows.WithResults(results, (row, result) => row.Imported(result)) };
         var number = results.Count(result => result.Succeeded);
         var page = await Page(
-            number == 0 ? request.At : request.At with { Done = request.At.Words.ListSaved(number, button == Publish) },
+            number == 0
+                ? request.At
+                : request.At with
+                {
+                    Done = request.At.Words.ListSaved(number, button == ImportButtons.Publish),
+                },
             list
         );
         return page with { HasSaved = !list.Rows.Any(row => row.State == ImportedState.Asked) };
@@ -186,7 +185,7 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
     }
 
     private async Task<PublicForm?> Public(DeskRequest request, CancellationToken cancellation) =>
-        request.Button != Publish
+        request.Button != ImportButtons.Publish
             ? null
             : PublicForm.Of(
                 [],

@@ -1,0 +1,23 @@
+using NetworkBackend.Persons;
+using NetworkBackend.Web.Desk.Layout;
+
+namespace NetworkBackend.Web.Desk.Colleagues;
+
+/// <summary>The addresses of an organisation's people.</summary>
+internal static class ColleaguePaths
+{
+    extension(DeskLinks links)
+    {
+        public string Colleagues => $"{links.Home}/kolleger";
+
+        public ColleagueLinks Colleague(PersonId id) => new($"{links.Colleagues}/{id}");
+    }
+}
+
+/// <summary>The form that changes a colleague, and the page below it.</summary>
+internal sealed record ColleagueLinks(string Path) : DeskAddress(Path)
+{
+    public static ColleagueLinks Route { get; } = DeskLinks.Routes.Colleague(new("{id}"));
+
+    public string Remove => $"{Path}/fjern";
+}

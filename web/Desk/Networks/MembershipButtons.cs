@@ -1,0 +1,9 @@
+namespace NetworkBackend.Web.Desk.Networks;
+
+/// <summary>The values of the buttons that change a membership.</summary>
+internal static class MembershipButtons
+{
+    public const string Accept = "ja";
+    public const string End = "nei";
+    public const string Apply = "sok";
+}

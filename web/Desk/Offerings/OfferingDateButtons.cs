@@ -1,0 +1,15 @@
+using System.Collections.Immutable;
+
+namespace NetworkBackend.Web.Desk.Offerings;
+
+/// <summary>The values of the buttons that change one date of an offering.</summary>
+internal static class OfferingDateButtons
+{
+    public const string Cancel = "avlys";
+    public const string ChangeTime = "tid";
+    public const string Undo = "angre";
+    public const string AsUsual = "vanlig";
+    public const string GoAhead = "likevel";
+
+    public static ImmutableArray<string> All { get; } = [Cancel, ChangeTime, Undo, AsUsual, GoAhead];
+}

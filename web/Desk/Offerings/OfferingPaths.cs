@@ -1,0 +1,33 @@
+using NetworkBackend.Offerings;
+using NetworkBackend.Web.Desk.Layout;
+
+namespace NetworkBackend.Web.Desk.Offerings;
+
+/// <summary>The addresses of offerings.</summary>
+internal static class OfferingPaths
+{
+    extension(DeskLinks links)
+    {
+        public string Offerings => $"{links.Home}/tilbud";
+
+        public string NewOffering => $"{links.Offerings}/{DeskLinks.New}";
+
+        public string ImportOfferings => $"{links.Offerings}/liste";
+
+        public OfferingLinks Offering(OfferingId id) => new($"{links.Offerings}/{id}");
+    }
+}
+
+/// <summary>An offering's page, and the addresses below it.</summary>
+internal sealed record OfferingLinks(string Path) : DeskAddress(Path)
+{
+    public static OfferingLinks Route { get; } = DeskLinks.Routes.Offering(new("{id}"));
+
+    public string Date => $"{Path}/dato";
+
+    public string Count => $"{Path}/antall";
+
+    public string Confirm => $"{Path}/{DeskLinks.Confirm}";
+
+    public string End => $"{Path}/avslutt";
+}

@@ -1,0 +1,29 @@
+using NetworkBackend.Web.Desk.Layout;
+
+namespace NetworkBackend.Web.Desk.OpenDoors;
+
+/// <summary>The addresses of opening hours and help words.</summary>
+internal static class HoursPaths
+{
+    /// <summary>The last part of the path, by which a form names the page to return to.</summary>
+    public const string Segment = "apningstider";
+
+    extension(DeskLinks links)
+    {
+        public string HelpWords => $"{links.Home}/hjelpeord";
+
+        public HoursLinks Hours => new($"{links.Home}/{Segment}");
+    }
+}
+
+/// <summary>The page of the opening hours, and the addresses below it.</summary>
+internal sealed record HoursLinks(string Path) : DeskAddress(Path)
+{
+    public string OtherDays => $"{Path}/unntak";
+
+    public string Confirm => $"{Path}/{DeskLinks.Confirm}";
+
+    public string Contact => $"{Path}/kontakt";
+
+    public string Closing(string? from, string? until) => $"{Path}/stengt/{from}/{until}";
+}

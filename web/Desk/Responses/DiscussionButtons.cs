@@ -1,0 +1,10 @@
+namespace NetworkBackend.Web.Desk.Responses;
+
+/// <summary>The values of the buttons for comments and suggestions.</summary>
+internal static class DiscussionButtons
+{
+    public const string Resolve = "ferdig";
+    public const string Accept = "godta";
+    public const string Reject = "avvis";
+    public const string Renew = "pa-nytt";
+}

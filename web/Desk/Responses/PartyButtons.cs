@@ -1,0 +1,16 @@
+using System.Collections.Immutable;
+
+namespace NetworkBackend.Web.Desk.Responses;
+
+/// <summary>The values of the buttons that change who takes part in a joint text.</summary>
+internal static class PartyButtons
+{
+    public const string Add = "ta-med";
+    public const string HandOver = "overlat";
+    public const string ChooseSpeakers = "ordet";
+    public const string Acknowledge = "sett";
+    public const string Leave = "trekk";
+    public const string TakeOff = "ta-ut";
+
+    public static ImmutableArray<string> All { get; } = [Add, HandOver, ChooseSpeakers, Acknowledge, Leave, TakeOff];
+}

@@ -1,0 +1,26 @@
+using System.Collections.Immutable;
+
+namespace NetworkBackend.Web.Desk.Responses;
+
+/// <summary>The values of the buttons that take a joint text from step to step.</summary>
+internal static class ResponseButtons
+{
+    public const string AddAnyway = "ny";
+
+    /// <summary>The button that asks at once.</summary>
+    public const string AskAtOnce = "spor";
+    public const string Decline = "ikke";
+    public const string AnswerAfterAll = "likevel";
+    public const string Lock = "las";
+    public const string BeginSigning = "signering";
+    public const string EndSigning = "nok";
+    public const string Reopen = "apne";
+    public const string DiscardFile = "forkast-fil";
+    public const string MarkSent = "sendt";
+    public const string Abandon = "gi-opp";
+    public const string Close = "lukk";
+    public const string EraseHeadline = "slett-overskrift";
+
+    public static ImmutableArray<string> Steps { get; } =
+    [Decline, AnswerAfterAll, EndSigning, Lock, BeginSigning, Reopen, DiscardFile, Abandon, Close, EraseHeadline];
+}

@@ -1,0 +1,69 @@
+using NetworkBackend.Consultations;
+using NetworkBackend.Web.Desk.Layout;
+
+namespace NetworkBackend.Web.Desk.Responses;
+
+/// <summary>The addresses of consultations and joint texts.</summary>
+internal static class ResponsePaths
+{
+    extension(DeskLinks links)
+    {
+        public string Responses => $"{links.Home}/svar";
+
+        public string NewConsultation => $"{links.Responses}/{DeskLinks.New}";
+
+        public string NewOpEd => $"{links.Responses}/ny-kronikk";
+
+        public string NewOralHearing => $"{links.Responses}/ny-muntlig";
+
+        public string NewJointText(JointTextKind kind) =>
+            kind switch
+            {
+                JointTextKind.OpEd => links.NewOpEd,
+                JointTextKind.OralHearing => links.NewOralHearing,
+                _ => links.NewConsultation,
+            };
+
+        public ResponseLinks Response(ConsultationId id) => new($"{links.Responses}/{id}");
+    }
+}
+
+/// <summary>The page of a consultation and its joint text, and the addresses below it.</summary>
+internal sealed record ResponseLinks(string Path) : DeskAddress(Path)
+{
+    public static ResponseLinks Route { get; } = DeskLinks.Routes.Response(new("{id}"));
+
+    public string Edit => $"{Path}/rett";
+
+    public string Start => $"{Path}/start";
+
+    public string Step => $"{Path}/trinn";
+
+    public string Parties => $"{Path}/parter";
+
+    public string Dates => $"{Path}/datoer";
+
+    public string Sections => $"{Path}/deler";
+
+    public string Sign => $"{Path}/signer";
+
+    public string Submit => $"{Path}/send";
+
+    public string Receipt => $"{Path}/kvittering";
+
+    public string Letter => $"{Path}/brev";
+
+    public string WordFile => $"{Path}/svar.docx";
+
+    public string Erase => $"{Path}/slett";
+
+    public string Discussion => $"{Path}#kommentarer";
+
+    public string Section(object number) => $"{Path}/del/{number}";
+
+    public string Comment(object number) => $"{Section(number)}/kommentar";
+
+    public string Amendment(object number) => $"{Path}/endring/{number}";
+
+    public string Finding(FindingId id) => $"{Path}/funn/{id}";
+}

@@ -1,0 +1,24 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Web.Desk.Layout;
+
+namespace NetworkBackend.Web.Desk.SignUps;
+
+/// <summary>The addresses of the public registration for activities.</summary>
+internal static class SignUpPaths
+{
+    public static string Form(ActivityId id) => $"/pamelding/{id}";
+
+    public static string LostLink(ActivityId id) => $"{Form(id)}/mistet-lenken";
+
+    public static OwnSignUpLinks Own(ActivityId id, string? code) => new($"{Form(id)}/{code}");
+}
+
+/// <summary>A participant's private link, and the pages below it.</summary>
+internal sealed record OwnSignUpLinks(string Path) : DeskAddress(Path)
+{
+    public static OwnSignUpLinks Route { get; } = SignUpPaths.Own(new("{id}"), "{kode}");
+
+    public string Certificate => $"{Path}/kursbevis.docx";
+
+    public string Minutes => $"{Path}/referat";
+}

@@ -1,0 +1,17 @@
+using NetworkBackend.Pages;
+using NetworkBackend.Web.Desk.Layout;
+
+namespace NetworkBackend.Web.Desk.SitePages;
+
+/// <summary>The addresses of the forms for the site's static pages.</summary>
+internal static class SitePagePaths
+{
+    extension(DeskLinks links)
+    {
+        public string SitePages => $"{links.Home}/sider";
+
+        public string NewSitePage => $"{links.SitePages}/{DeskLinks.New}";
+
+        public string SitePage(PageId id) => $"{links.SitePages}/{id}";
+    }
+}

@@ -1,0 +1,15 @@
+using System.Collections.Immutable;
+
+namespace NetworkBackend.Web.Desk.Sources;
+
+/// <summary>The values of the buttons that change a source.</summary>
+internal static class SourceButtons
+{
+    public const string ReadNow = "les";
+    public const string Remove = "fjern";
+    public const string Stop = "stopp";
+    public const string Resume = "fortsett";
+    public const string Move = "flytt";
+
+    public static ImmutableArray<string> All { get; } = [ReadNow, Remove, Stop, Resume, Move];
+}

@@ -1,0 +1,18 @@
+using System.Collections.Immutable;
+
+namespace NetworkBackend.Web.Desk.Updates;
+
+/// <summary>The values of the buttons for the consents to a joint update.</summary>
+internal static class ConsentButtons
+{
+    public const string Accept = "ja";
+    public const string Decline = "nei";
+    public const string Withdraw = "trekk";
+    public const string TakeBackQuestion = "ta-tilbake";
+    public const string AskAgain = "igjen";
+    public const string EraseWords = "slett";
+    public const string Acknowledge = "lest";
+
+    public static ImmutableArray<string> All { get; } =
+    [Accept, Decline, Withdraw, TakeBackQuestion, AskAgain, EraseWords, Acknowledge];
+}

@@ -1,0 +1,13 @@
+namespace NetworkBackend.Web.Desk.Updates;
+
+/// <summary>The values of the buttons that write an update.</summary>
+internal static class UpdateButtons
+{
+    public const string Publish = "publiser";
+    public const string PublishNow = "na";
+    public const string Unschedule = "uten";
+    public const string Preview = "vis";
+
+    /// <summary>The button that makes an earlier text the current one.</summary>
+    public const string RestoreVersion = "tilbake";
+}
