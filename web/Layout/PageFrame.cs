@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Text;
 using NetworkBackend.Generators;
+using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Networks;
 using NetworkBackend.Web.Pages;
 using NetworkBackend.Web.Selections;
@@ -106,7 +107,7 @@ public static partial class PageFrame
                 {LanguageLinks.InFooter(words, addressIn)}
                 <li><a href="{links.Easy}" lang="nb">Lettlest</a></li>
                 <li><a href="{links.Sami}" lang="se" hreflang="se">Davvisámegiella</a></li>
-                <li><a href="/desk{(words.IsEnglish ? "?sprak=en" : "")}" rel="nofollow">{words.ForStaff}</a></li>
+                <li><a href="{DeskIn(words)}" rel="nofollow">{words.ForStaff}</a></li>
                 <li><a href="/docs" hreflang="en">{words.ForDevelopers}</a></li>
                 </ul>
                 </div></footer>
@@ -131,4 +132,7 @@ public static partial class PageFrame
 
     private static bool IsAt(string address, string here) =>
         here == address || here.StartsWith($"{address}/", StringComparison.Ordinal);
+
+    private static string DeskIn(SiteWords words) =>
+        words.IsEnglish ? $"{DeskLinks.Choice}?sprak=en" : DeskLinks.Choice;
 }
