@@ -53,11 +53,11 @@ internal static class Gateway
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, VersionCheckFilter>());
         services.AddSingleton<IPageCache>(it => it.GetRequiredService<ResponseCache>());
         services.AddSingleton(options).AddOrleansDashboard(options.Dashboard);
-        services.AddSingleton(it => new TokenReader(
+        services.AddSingleton(provider => new TokenReader(
             options.KnownIssuers,
             IssuersClient(),
-            it.GetRequiredService<TimeProvider>(),
-            it.GetRequiredService<ILoggerFactory>()
+            provider.GetRequiredService<TimeProvider>(),
+            provider.GetRequiredService<ILoggerFactory>()
         ));
         services
             .AddSingleton<PictureEncoding>(

@@ -14,6 +14,8 @@ using NetworkBackend.Api.Pictures;
 using NetworkBackend.Callers;
 using NetworkBackend.Web.Desk;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Api.Desk;
 
@@ -48,15 +50,9 @@ internal static partial class DeskEndpoints
     {
         SecurityHeaders.WriteForDesk(http, isPrivateLink: page.HasCode);
         var request = http.Request;
-        var (form, problem) =
-            !HttpMethods.IsPost(request.Method) ? (FormCollection.Empty, null)
-            : page.TakesFiles
-            && request.ContentType?.StartsWith("multipart/", StringComparison.OrdinalIgnoreCase) == true
-            && DeskSessionMiddleware.OrganisationIn(request) is { } organisation
-            && CallerOf(http) is var editor
-            && editor.MayEditFor(organisation)
-                ? await FormWithFiles.Read(http, editor, organisation, LargestForm)
-            : await ReadForm(http, page.Least == Role.None ? BodyReader.Largest : LargestForm);
+        var (form, problem) = HttpMethods.IsPost(request.Method)
+            ? await ReadPost(http, page)
+            : (FormCollection.Empty, null);
         if (problem is not null)
         {
             await problem.ExecuteAsync(http);
@@ -69,34 +65,13 @@ internal static partial class DeskEndpoints
                 : 0;
         var language = LanguageCookie.Read(request);
         var services = http.RequestServices;
+        var now = services.GetRequiredService<TimeProvider>().GetUtcNow();
+
+        // A post is never cancelled, because a double click aborts the first request.
+        var cancellation = HttpMethods.IsPost(request.Method) ? CancellationToken.None : http.RequestAborted;
         var answer = await services
             .GetRequiredService<DeskPages>()
-            .Answer(
-                page,
-                language,
-                $"{request.Scheme}://{request.Host}",
-                services.GetRequiredService<TimeProvider>().GetUtcNow(),
-                (site, words) =>
-                    new(
-                        new(site, words, CallerOf(http), DeskSessionMiddleware.OrganisationIn(request))
-                        {
-                            Done = words.DoneOf(request.Query[DeskResponse.DoneParameter].ToString()),
-                            Form = form,
-                            ChosenLanguage = language.Chosen,
-                            Address = LanguageCookie.WithoutLanguage(request),
-                        },
-                        request.Path.Value!,
-                        request.RouteValues.ToDictionary(it => it.Key, it => it.Value as string ?? ""),
-                        request.Query,
-                        request.Headers.UserAgent.ToString(),
-                        SessionCookies.All(request)
-                    )
-                    {
-                        HasOpened = request.Cookies.ContainsKey(OpenedCookie),
-                        IsOverLimit = wait > 0,
-                    },
-                HttpMethods.IsPost(request.Method) ? CancellationToken.None : http.RequestAborted
-            ); // a double click aborts the first one
+            .Answer(page, language, $"{request.Scheme}://{request.Host}", now, RequestOf, cancellation);
         if (wait > 0 && answer.Page is not null)
         {
             http.Response.Headers.RetryAfter = wait.ToString(CultureInfo.InvariantCulture);
@@ -104,6 +79,46 @@ internal static partial class DeskEndpoints
         }
 
         await Write(http, answer);
+
+        DeskRequest RequestOf(SiteContext site, DeskWords words)
+        {
+            DeskContext context = new(site, words, CallerOf(http), DeskSessionMiddleware.OrganisationIn(request))
+            {
+                Done = words.DoneOf(request.Query[DeskResponse.DoneParameter].ToString()),
+                Form = form,
+                ChosenLanguage = language.Chosen,
+                Address = LanguageCookie.WithoutLanguage(request),
+            };
+            return new(
+                context,
+                request.Path.Value!,
+                request.RouteValues.ToDictionary(it => it.Key, it => it.Value as string ?? ""),
+                request.Query,
+                request.Headers.UserAgent.ToString(),
+                SessionCookies.All(request)
+            )
+            {
+                HasOpened = request.Cookies.ContainsKey(OpenedCookie),
+                IsOverLimit = wait > 0,
+            };
+        }
+    }
+
+    /// <summary>Reads a posted form. Only an editor of the organisation may send files with it.</summary>
+    private static async Task<(IFormCollection Form, Problem? Problem)> ReadPost(HttpContext http, DeskPage page)
+    {
+        var request = http.Request;
+        var isMultipart = request.ContentType?.StartsWith("multipart/", StringComparison.OrdinalIgnoreCase) == true;
+        if (page.TakesFiles && isMultipart && DeskSessionMiddleware.OrganisationIn(request) is { } organisation)
+        {
+            var caller = CallerOf(http);
+            if (caller.MayEditFor(organisation))
+            {
+                return await FormWithFiles.Read(http, caller, organisation, LargestForm);
+            }
+        }
+
+        return await ReadForm(http, page.Least == Role.None ? BodyReader.Largest : LargestForm);
     }
 
     /// <summary>The signed-in caller. A key that is limited to scopes cannot sign in, because permissions at the desk depend on the role only.</summary>
@@ -146,14 +161,12 @@ internal static partial class DeskEndpoints
     private static async Task Write(HttpContext http, DeskResponse answer)
     {
         var response = http.Response;
-        if (
-            answer.CountsAsGuess
-            && http.RequestServices.GetRequiredService<RateLimits>().Take(http, RateLimitKind.Rejection)
-                is > 0
-                    and var seconds
-        )
+        var wait = answer.CountsAsGuess
+            ? http.RequestServices.GetRequiredService<RateLimits>().Take(http, RateLimitKind.Rejection)
+            : 0;
+        if (wait > 0)
         {
-            await GatewayProblems.TooMany(seconds).ExecuteAsync(http);
+            await GatewayProblems.TooMany(wait).ExecuteAsync(http);
             return;
         }
 

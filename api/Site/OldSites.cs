@@ -47,17 +47,33 @@ internal sealed class OldSites(IGrainFactory grains) : ISingleton
         grains.PageQueries.MovedTo("?", host, isOnlyOfHost: true, cancellation);
 
     /// <summary>The path or query under which the content is known; null for the front page.</summary>
-    internal static string? AddressOf(IQueryCollection query) =>
-        ids.Where(query.ContainsKey).Select(it => $"?{it}={query[it]}").FirstOrDefault()
-        ?? (
-            query["tag"] is [{ Length: > 0 } tag] ? $"/tag/{tag}"
-            : query["m"] is [{ Length: >= 6 } month]
+    internal static string? AddressOf(IQueryCollection query)
+    {
+        if (ids.FirstOrDefault(query.ContainsKey) is { } id)
+        {
+            return $"?{id}={query[id]}";
+        }
+
+        if (query["tag"] is [{ Length: > 0 } tag])
+        {
+            return $"/tag/{tag}";
+        }
+
+        if (
+            query["m"] is [{ Length: >= 6 } month]
             && int.TryParse(month[..6], NumberStyles.None, CultureInfo.InvariantCulture, out _)
-                ? $"/{month[..4]}/{month[4..6]}"
-            : query.ContainsKey("author") || query.ContainsKey("author_name") ? "/author"
-            : query.ContainsKey("feed") ? "/feed"
-            : null
-        );
+        )
+        {
+            return $"/{month[..4]}/{month[4..6]}";
+        }
+
+        if (query.ContainsKey("author") || query.ContainsKey("author_name"))
+        {
+            return "/author";
+        }
+
+        return query.ContainsKey("feed") ? "/feed" : null;
+    }
 }
 
 /// <summary>
@@ -71,13 +87,13 @@ internal sealed class OldSiteMiddleware(RequestDelegate next, OldSites old)
         var request = http.Request;
         var hasPage = http.GetEndpoint() is not null;
         var slash = http.Features.Get<TrailingSlash>();
-        var isAsked =
-            (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))
-            && !request.Path.StartsWithSegments("/v1")
-            && (slash is not null || !hasPage || (request.Path == "/" && request.QueryString.HasValue));
-        if (isAsked && await old.Find(http, isOnlyOfHost: hasPage && request.Path != "/") is { } there)
+        var isRead = HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method);
+        var isSiteRead = isRead && !request.Path.StartsWithSegments("/v1");
+        var mayBeOld =
+            isSiteRead && (slash is not null || !hasPage || (request.Path == "/" && request.QueryString.HasValue));
+        if (mayBeOld && await old.Find(http, isOnlyOfHost: hasPage && request.Path != "/") is { } target)
         {
-            await new RedirectResult(there, IsPermanent: true).ExecuteAsync(http);
+            await new RedirectResult(target, IsPermanent: true).ExecuteAsync(http);
         }
         else if (slash is not null)
         {

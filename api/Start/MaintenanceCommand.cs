@@ -37,17 +37,21 @@ internal static class MaintenanceCommand
             _ => null,
         };
 
-    private static string[] Given(StartOptions options) =>
+    private static string[] Given(StartOptions options)
+    {
+        (string Switch, bool IsGiven)[] commands =
         [
-            .. options.Verify ? new[] { "--verify" } : [],
-            .. options.Prepare ? new[] { "--prepare" } : [],
-            .. options is { ReplaceJournalKey: true, RestoreFrom: null } ? new[] { "--replace-journal-key" } : [],
-            .. options.BackupTo is not null ? new[] { "--backup-to" } : [],
-            .. options.RestoreFrom is not null ? new[] { "--restore-from" } : [],
-            .. options.TryRestore is not null ? new[] { "--try-restore" } : [],
-            .. options.MoveTo is not null ? new[] { "--move-to" } : [],
-            .. options.TakeBack ? new[] { "--take-back" } : [],
+            ("--verify", options.Verify),
+            ("--prepare", options.Prepare),
+            ("--replace-journal-key", options is { ReplaceJournalKey: true, RestoreFrom: null }),
+            ("--backup-to", options.BackupTo is not null),
+            ("--restore-from", options.RestoreFrom is not null),
+            ("--try-restore", options.TryRestore is not null),
+            ("--move-to", options.MoveTo is not null),
+            ("--take-back", options.TakeBack),
         ];
+        return [.. commands.Where(it => it.IsGiven).Select(it => it.Switch)];
+    }
 
     private static async Task<bool> Prepare(StartOptions options)
     {
@@ -138,13 +142,17 @@ internal static class MaintenanceCommand
     private static async Task<bool> TakeBack(StartOptions options)
     {
         using var claim = DataFolder.Claim(options);
-        Console.WriteLine(
-            await NetworkCopies.TakeBack(options.Silo)
-                ? options.Database is null
-                    ? "This installation can be started again. It lacks what the migrated one has recorded since, and its next start begins a new epoch. The migrated one can still be started: stop it, and drop the PostgreSQL database."
-                    : "This installation can be started again. It lacks what the migrated one has recorded since, and its next start begins a new epoch. The PostgreSQL database can no longer be started: drop it."
-                : "This installation can be started again. The migration was incomplete, so nothing is missing. Drop the PostgreSQL database."
-        );
+        var wasMigrated = await NetworkCopies.TakeBack(options.Silo);
+        var message = wasMigrated switch
+        {
+            false =>
+                "This installation can be started again. The migration was incomplete, so nothing is missing. Drop the PostgreSQL database.",
+            true when options.Database is null =>
+                "This installation can be started again. It lacks what the migrated one has recorded since, and its next start begins a new epoch. The migrated one can still be started: stop it, and drop the PostgreSQL database.",
+            true =>
+                "This installation can be started again. It lacks what the migrated one has recorded since, and its next start begins a new epoch. The PostgreSQL database can no longer be started: drop it.",
+        };
+        Console.WriteLine(message);
         return true;
     }
 }

@@ -27,12 +27,17 @@ internal sealed partial class StartupBanner(
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        if (options.HasSilo && !(readiness.IsBeingFilled = await NetworkSilo.Resume(services, cancellationToken)))
+        if (options.HasSilo)
         {
-            _started = await NetworkSilo.Finish(services, loadDemo: false, cancellationToken);
+            var isBeingFilled = await NetworkSilo.Resume(services, cancellationToken);
+            readiness.IsBeingFilled = isBeingFilled;
+            if (!isBeingFilled)
+            {
+                _started = await NetworkSilo.Finish(services, loadDemo: false, cancellationToken);
+            }
         }
 
-        lifetime.ApplicationStarted.Register(() => Say(_started));
+        lifetime.ApplicationStarted.Register(() => Print(_started));
         lifetime.ApplicationStopping.Register(phase.Stopping);
     }
 
@@ -52,7 +57,7 @@ internal sealed partial class StartupBanner(
 
     public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    private void Say(SiloStarted? started)
+    private void Print(SiloStarted? started)
     {
         phase.Started();
         if (options.Engine is not null || options.EngineReason is not null)
@@ -71,10 +76,8 @@ internal sealed partial class StartupBanner(
             return;
         }
 
-        var demo =
-            options.Empty ? "left out (--empty)"
-            : started.Loaded ? "loaded"
-            : "not loaded: the database is not new";
+        var loading = started.Loaded ? "loaded" : "not loaded: the database is not new";
+        var demo = options.Empty ? "left out (--empty)" : loading;
         Console.WriteLine(
             $"""
             Answers on        {string.Join(", ", server.Features.Get<IServerAddressesFeature>()!.Addresses)}
@@ -122,14 +125,18 @@ internal sealed partial class StartupBanner(
     }
 
     /// <summary>The URL for browsers. On this machine it uses the host name, because browsers refuse passkeys for IP addresses.</summary>
-    private string Address() =>
-        options.PublicAddress?.AbsoluteUri.TrimEnd('/')
-        ?? (
-            new Uri(server.Features.Get<IServerAddressesFeature>()!.Addresses.First()) is var at
-            && System.Net.IPAddress.IsLoopback(options.Address)
-                ? $"{at.Scheme}://localhost:{at.Port}"
-                : at.AbsoluteUri.TrimEnd('/')
-        );
+    private string Address()
+    {
+        if (options.PublicAddress is { } publicAddress)
+        {
+            return publicAddress.AbsoluteUri.TrimEnd('/');
+        }
+
+        Uri bound = new(server.Features.Get<IServerAddressesFeature>()!.Addresses.First());
+        return System.Net.IPAddress.IsLoopback(options.Address)
+            ? $"{bound.Scheme}://localhost:{bound.Port}"
+            : bound.AbsoluteUri.TrimEnd('/');
+    }
 
     [LoggerMessage(
         Level = LogLevel.Warning,

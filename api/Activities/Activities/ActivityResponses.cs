@@ -54,17 +54,22 @@ internal sealed record PoolResponse(
     ImmutableArray<ShareRecord> Shares
 )
 {
-    public static PoolResponse? From(ImmutableArray<PoolView> pools, AttendanceMode mode) =>
-        pools.FirstOrDefault(it => it.Mode == mode) is { } pool
-            ? new(
-                pool.Capacity,
-                pool.Taken,
-                pool.Offered,
-                pool.Waiting,
-                pool.Attended,
-                [.. pool.Shares.Select(ShareRecord.From)]
-            )
-            : null;
+    public static PoolResponse? From(ImmutableArray<PoolView> pools, AttendanceMode mode)
+    {
+        if (pools.FirstOrDefault(it => it.Mode == mode) is not { } pool)
+        {
+            return null;
+        }
+
+        return new(
+            pool.Capacity,
+            pool.Taken,
+            pool.Offered,
+            pool.Waiting,
+            pool.Attended,
+            [.. pool.Shares.Select(ShareRecord.From)]
+        );
+    }
 }
 
 /// <summary>The seats for each mode that the activity's format has.</summary>

@@ -21,13 +21,18 @@ internal sealed record AttendanceDay(DateOnly? Day, Problem? Problem) : IBound, 
     }
 
     /// <summary>An idempotency key covers the path and the body, so that the day needs a command of its own.</summary>
-    public Command Of(Command command) =>
-        Day is { } day
-            ? command with
-            {
-                Id = string.Create(CultureInfo.InvariantCulture, $"{command.Id}:{day:yyyy-MM-dd}"),
-            }
-            : command;
+    public Command Of(Command command)
+    {
+        if (Day is not { } day)
+        {
+            return command;
+        }
+
+        return command with
+        {
+            Id = string.Create(CultureInfo.InvariantCulture, $"{command.Id}:{day:yyyy-MM-dd}"),
+        };
+    }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
         builder.Takes(

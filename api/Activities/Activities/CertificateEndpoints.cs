@@ -7,32 +7,15 @@ namespace NetworkBackend.Api.Activities;
 
 internal static class CertificateEndpoints
 {
+    // csharpier-ignore
     public static void MapCertificates(this RouteGroupBuilder group)
     {
-        group
-            .MapMethods(
-                "/{id}/registrations/{registration}/certificate.md",
-                Endpoints.Read,
-                new Certificate(ActivityFileFormat.Markdown).Give
-            )
-            .Is(ActivityOperations.CertifyMarkdown)
-            .AnswersFile(DocumentTypes.Markdown);
-        group
-            .MapMethods(
-                "/{id}/registrations/{registration}/certificate.html",
-                Endpoints.Read,
-                new Certificate(ActivityFileFormat.Html).Give
-            )
-            .Is(ActivityOperations.CertifyHtml)
-            .AnswersFile(DocumentTypes.Html);
-        group
-            .MapMethods(
-                "/{id}/registrations/{registration}/certificate.docx",
-                Endpoints.Read,
-                new Certificate(ActivityFileFormat.Docx).Give
-            )
-            .Is(ActivityOperations.CertifyDocx)
-            .AnswersFile(DocumentTypes.Docx);
+        group.MapMethods("/{id}/registrations/{registration}/certificate.md", Endpoints.Read, new Certificate(ActivityFileFormat.Markdown).Give)
+            .Is(ActivityOperations.CertifyMarkdown).AnswersFile(DocumentTypes.Markdown);
+        group.MapMethods("/{id}/registrations/{registration}/certificate.html", Endpoints.Read, new Certificate(ActivityFileFormat.Html).Give)
+            .Is(ActivityOperations.CertifyHtml).AnswersFile(DocumentTypes.Html);
+        group.MapMethods("/{id}/registrations/{registration}/certificate.docx", Endpoints.Read, new Certificate(ActivityFileFormat.Docx).Give)
+            .Is(ActivityOperations.CertifyDocx).AnswersFile(DocumentTypes.Docx);
     }
 
     private sealed record Certificate(ActivityFileFormat Format)
@@ -43,12 +26,10 @@ internal static class CertificateEndpoints
             Caller caller,
             IGrainFactory grains,
             CancellationToken cancellation
-        ) =>
-            (await grains.Activity(id).Certificate(caller, registration, Format, cancellation)).ToResult(
-                "certificate"
-            ) with
-            {
-                IsSensitive = true,
-            };
+        )
+        {
+            var outcome = await grains.Activity(id).Certificate(caller, registration, Format, cancellation);
+            return outcome.ToResult("certificate") with { IsSensitive = true };
+        }
     }
 }

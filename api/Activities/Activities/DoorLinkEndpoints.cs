@@ -42,9 +42,8 @@ internal static class DoorLinkEndpoints
             return namesOutOfScope;
         }
 
-        return (await grains.Activity(id).MakeDoorLink(write.Command, cancellation)).ToResult(
-            it => new DoorLinkResponse($"/dor/{id}/{it.Code}", it.Until)
-        ) with
+        var outcome = await grains.Activity(id).MakeDoorLink(write.Command, cancellation);
+        return outcome.ToResult(it => new DoorLinkResponse($"/dor/{id}/{it.Code}", it.Until)) with
         {
             Status = StatusCodes.Status201Created,
         };

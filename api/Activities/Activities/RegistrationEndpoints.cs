@@ -15,37 +15,25 @@ namespace NetworkBackend.Api.Activities;
 
 internal static class RegistrationEndpoints
 {
+    // csharpier-ignore
     public static void MapRegistrations(this RouteGroupBuilder group)
     {
         group.MapPost("/{id}/registrations", Register).Is(ActivityOperations.Register);
         group.MapMethods("/{id}/registrations", Endpoints.Read, List).Is(ActivityOperations.ListRegistrations);
         group.MapPost("/{id}/registrations/list", RegisterAll).Is(ActivityOperations.RegisterSeveral);
-        group
-            .MapMethods("/{id}/registrations.csv", Endpoints.Read, DoorList.Give)
-            .Is(ActivityOperations.GetDoorList)
-            .AnswersFile(CsvFile.MediaType);
-        group
-            .MapMethods("/{id}/registrations/organisations", Endpoints.Read, Origins)
-            .Is(ActivityOperations.CountRegistrations);
+        group.MapMethods("/{id}/registrations.csv", Endpoints.Read, DoorList.Give).Is(ActivityOperations.GetDoorList).AnswersFile(CsvFile.MediaType);
+        group.MapMethods("/{id}/registrations/organisations", Endpoints.Read, Origins).Is(ActivityOperations.CountRegistrations);
         group.MapPatch("/{id}/registrations/{registration}", Correct).Is(ActivityOperations.CorrectRegistration);
         group.MapDelete("/{id}/registrations/{registration}", Erase).Is(ActivityOperations.EraseRegistration);
-        group
-            .MapPost("/{id}/registrations/{registration}/private-link", ReplaceLink)
-            .Is(ActivityOperations.ReplacePrivateLink);
+        group.MapPost("/{id}/registrations/{registration}/private-link", ReplaceLink).Is(ActivityOperations.ReplacePrivateLink);
         group.MapMethods("/{id}/registrations/own", Endpoints.Read, Own).Is(ActivityOperations.ListOwnRegistrations);
-        group
-            .MapMethods("/{id}/registrations/{registration}", Endpoints.Read, Get)
-            .Is(ActivityOperations.GetRegistration);
-        group
-            .MapMethods("/{id}/registrations/{registration}/notices", Endpoints.Read, Notices)
-            .Is(ActivityOperations.ListRegistrationNotices);
+        group.MapMethods("/{id}/registrations/{registration}", Endpoints.Read, Get).Is(ActivityOperations.GetRegistration);
+        group.MapMethods("/{id}/registrations/{registration}/notices", Endpoints.Read, Notices).Is(ActivityOperations.ListRegistrationNotices);
         group.MapPost("/{id}/registrations/{registration}/cancel", Cancel).Is(ActivityOperations.CancelRegistration);
         group.MapPost("/{id}/registrations/{registration}/accept", Accept).Is(ActivityOperations.AcceptOffer);
         group.MapPost("/{id}/registrations/{registration}/choose", Choose).Is(ActivityOperations.ChooseMode);
         group.MapPost("/{id}/registrations/{registration}/attend", Attend).Is(ActivityOperations.AttendActivity);
-        group
-            .MapDelete("/{id}/registrations/{registration}/attend", TakeBackAttendance)
-            .Is(ActivityOperations.TakeBackAttendance);
+        group.MapDelete("/{id}/registrations/{registration}/attend", TakeBackAttendance).Is(ActivityOperations.TakeBackAttendance);
         group.MapMethods("/{id}/waitlist/journal", Endpoints.Read, Journal).Is(ActivityOperations.ListWaitlistJournal);
     }
 
@@ -149,12 +137,24 @@ internal static class RegistrationEndpoints
         Write<RegistrationPatch> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        write.Body.Email is { Length: > 0 } email && PersonRequest.IsImpossible(email) ? PersonRequest.ImpossibleEmail
-        : write.Body.ToDetails() is var sent && SpreadsheetCells.Fault(sent) is { } problem ? problem
-        : (
-            await grains.Activity(id).CorrectParty(write.Command, registration, sent, write.Body.Party, cancellation)
-        ).ToResult(it => RegistrationResponse.From(it, id));
+    )
+    {
+        if (write.Body.Email is { Length: > 0 } email && PersonRequest.IsImpossible(email))
+        {
+            return PersonRequest.ImpossibleEmail;
+        }
+
+        var details = write.Body.ToDetails();
+        if (SpreadsheetCells.Fault(details) is { } problem)
+        {
+            return problem;
+        }
+
+        var outcome = await grains
+            .Activity(id)
+            .CorrectParty(write.Command, registration, details, write.Body.Party, cancellation);
+        return outcome.ToResult(it => RegistrationResponse.From(it, id));
+    }
 
     private static async Task<ApiResult<RegistrationResponse>> ReplaceLink(
         ActivityId id,
@@ -162,10 +162,11 @@ internal static class RegistrationEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Activity(id).ReplacePrivateLink(write.Command, registration, cancellation)).ToResult(it =>
-            RegistrationResponse.From(it, id)
-        );
+    )
+    {
+        var outcome = await grains.Activity(id).ReplacePrivateLink(write.Command, registration, cancellation);
+        return outcome.ToResult(it => RegistrationResponse.From(it, id));
+    }
 
     private static async Task<ApiResult<NoContent>> Erase(
         ActivityId id,
@@ -180,10 +181,11 @@ internal static class RegistrationEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Activity(id).Origins(caller, cancellation)).ToResult(all => new OriginsResponse([
-            .. all.Select(OriginResponse.From),
-        ]));
+    )
+    {
+        var outcome = await grains.Activity(id).Origins(caller, cancellation);
+        return outcome.ToResult(all => new OriginsResponse([.. all.Select(OriginResponse.From)]));
+    }
 
     private static async Task<ApiResult<ListResponse<RegistrationResponse>>> List(
         ActivityId id,
@@ -206,10 +208,11 @@ internal static class RegistrationEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Activity(id).OwnRegistrations(caller, cancellation)).ToResult(
-            all => new OwnRegistrationsResponse([.. all.Select(RegistrationResponse.From)])
-        );
+    )
+    {
+        var outcome = await grains.Activity(id).OwnRegistrations(caller, cancellation);
+        return outcome.ToResult(all => new OwnRegistrationsResponse([.. all.Select(RegistrationResponse.From)]));
+    }
 
     private static async Task<ApiResult<RegistrationResponse>> Get(
         ActivityId id,
@@ -217,10 +220,11 @@ internal static class RegistrationEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Activity(id).Registration(caller, registration, cancellation)).ToResult(
-            RegistrationResponse.From
-        );
+    )
+    {
+        var outcome = await grains.Activity(id).Registration(caller, registration, cancellation);
+        return outcome.ToResult(RegistrationResponse.From);
+    }
 
     private static async Task<ApiResult<ListResponse<RegistrationNoticeResponse>>> Notices(
         ActivityId id,
@@ -237,13 +241,16 @@ internal static class RegistrationEndpoints
         }
 
         var outcome = await grains.Activity(id).Notices(caller, registration, after, page.Fetch, cancellation);
-        return outcome.Succeeded
-            ? page.Of(
-                outcome.Value,
-                it => it.Seq.ToString(CultureInfo.InvariantCulture),
-                RegistrationNoticeResponse.From
-            )
-            : outcome.Refusal.ToProblem();
+        if (!outcome.Succeeded)
+        {
+            return outcome.Refusal.ToProblem();
+        }
+
+        return page.Of(
+            outcome.Value,
+            it => it.Seq.ToString(CultureInfo.InvariantCulture),
+            RegistrationNoticeResponse.From
+        );
     }
 
     private static async Task<ApiResult<RegistrationResponse>> Cancel(
@@ -252,10 +259,11 @@ internal static class RegistrationEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Activity(id).Cancel(write.Command, registration, cancellation)).ToResult(
-            RegistrationResponse.From
-        );
+    )
+    {
+        var outcome = await grains.Activity(id).Cancel(write.Command, registration, cancellation);
+        return outcome.ToResult(RegistrationResponse.From);
+    }
 
     private static async Task<ApiResult<RegistrationResponse>> Accept(
         ActivityId id,
@@ -263,10 +271,11 @@ internal static class RegistrationEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Activity(id).AcceptOffer(write.Command, registration, cancellation)).ToResult(
-            RegistrationResponse.From
-        );
+    )
+    {
+        var outcome = await grains.Activity(id).AcceptOffer(write.Command, registration, cancellation);
+        return outcome.ToResult(RegistrationResponse.From);
+    }
 
     private static async Task<ApiResult<RegistrationResponse>> Choose(
         ActivityId id,
@@ -274,10 +283,11 @@ internal static class RegistrationEndpoints
         Write<ChoiceRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Activity(id).Choose(write.Command, registration, write.Body.Mode, cancellation)).ToResult(
-            RegistrationResponse.From
-        );
+    )
+    {
+        var outcome = await grains.Activity(id).Choose(write.Command, registration, write.Body.Mode, cancellation);
+        return outcome.ToResult(RegistrationResponse.From);
+    }
 
     private static async Task<ApiResult<RegistrationResponse>> Attend(
         ActivityId id,
@@ -286,12 +296,13 @@ internal static class RegistrationEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            on.Day is { } day
-                ? await grains.Activity(id).AttendOn(on.Of(write.Command), registration, day, cancellation)
-                : await grains.Activity(id).Attend(write.Command, registration, cancellation)
-        ).ToResult(RegistrationResponse.From);
+    )
+    {
+        var outcome = on.Day is { } day
+            ? await grains.Activity(id).AttendOn(on.Of(write.Command), registration, day, cancellation)
+            : await grains.Activity(id).Attend(write.Command, registration, cancellation);
+        return outcome.ToResult(RegistrationResponse.From);
+    }
 
     private static async Task<ApiResult<RegistrationResponse>> TakeBackAttendance(
         ActivityId id,
@@ -300,12 +311,13 @@ internal static class RegistrationEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            on.Day is { } day
-                ? await grains.Activity(id).TakeBackAttendanceOn(on.Of(write.Command), registration, day, cancellation)
-                : await grains.Activity(id).TakeBackAttendance(write.Command, registration, cancellation)
-        ).ToResult(RegistrationResponse.From);
+    )
+    {
+        var outcome = on.Day is { } day
+            ? await grains.Activity(id).TakeBackAttendanceOn(on.Of(write.Command), registration, day, cancellation)
+            : await grains.Activity(id).TakeBackAttendance(write.Command, registration, cancellation);
+        return outcome.ToResult(RegistrationResponse.From);
+    }
 
     private static async Task<ApiResult<ListResponse<SeatEntryResponse>>> Journal(
         ActivityId id,
@@ -322,13 +334,16 @@ internal static class RegistrationEndpoints
         }
 
         var outcome = await grains.Activity(id).WaitlistJournal(caller, after, page.Fetch, cancellation);
-        return outcome.Succeeded
-            ? page.Of(
-                outcome.Value,
-                it => string.Create(CultureInfo.InvariantCulture, $"{it.Version} {it.Index}"),
-                SeatEntryResponse.From
-            )
-            : outcome.Refusal.ToProblem();
+        if (!outcome.Succeeded)
+        {
+            return outcome.Refusal.ToProblem();
+        }
+
+        return page.Of(
+            outcome.Value,
+            it => string.Create(CultureInfo.InvariantCulture, $"{it.Version} {it.Index}"),
+            SeatEntryResponse.From
+        );
     }
 
     private static (SeatCursor? After, bool IsWrong) After(string? key) =>

@@ -102,27 +102,38 @@ internal sealed record RegistrationRequest
     }
 
     /// <summary>The validation error; null if the request is valid.</summary>
-    public Problem? Fault() =>
-        string.IsNullOrEmpty(Name)
-            ? (Name ?? Email ?? Phone ?? Note ?? Food ?? Transport ?? ExternalId) is null && Overnight is null
-                ? null
-                : NoName
-            : Person is not null
-                ? PersonOrName
-                : Email is { Length: > 0 } && PersonRequest.IsImpossible(Email)
-                    ? PersonRequest.ImpossibleEmail
-                    : SpreadsheetCells.Fault(ToRegistration().Details!);
+    public Problem? Fault()
+    {
+        if (string.IsNullOrEmpty(Name))
+        {
+            var firstText = Name ?? Email ?? Phone ?? Note ?? Food ?? Transport ?? ExternalId;
+            var hasDetails = firstText is not null || Overnight is not null;
+            return hasDetails ? NoName : null;
+        }
+
+        if (Person is not null)
+        {
+            return PersonOrName;
+        }
+
+        if (Email is { Length: > 0 } && PersonRequest.IsImpossible(Email))
+        {
+            return PersonRequest.ImpossibleEmail;
+        }
+
+        return SpreadsheetCells.Fault(ToRegistration().Details!);
+    }
 
     /// <summary>One registration of a list, or its error. The list itself is not validated beyond its length.</summary>
     public static (RegistrationRequest? Row, string? ExternalId, Problem? Problem) Read(JsonElement sent)
     {
         var read = ReadRow(sent);
-        return read.Problem is { } problem && IsEmptyRow(sent)
-            ? read with
-            {
-                Problem = problem with { Detail = EmptyRow, Errors = null },
-            }
-            : read;
+        if (read.Problem is { } problem && IsEmptyRow(sent))
+        {
+            return read with { Problem = problem with { Detail = EmptyRow, Errors = null } };
+        }
+
+        return read;
     }
 
     private const string EmptyRow = "This row is empty. Leave it out.";
@@ -134,8 +145,8 @@ internal sealed record RegistrationRequest
     private static bool IsEmptyRow(JsonElement sent) =>
         sent.ValueKind == JsonValueKind.Object
         && cells.Any(it => sent.TryGetProperty(it, out _))
-        && cells.All(it =>
-            !sent.TryGetProperty(it, out var cell)
+        && cells.All(name =>
+            !sent.TryGetProperty(name, out var cell)
             || cell.ValueKind == JsonValueKind.Null
             || (cell.ValueKind == JsonValueKind.String && string.IsNullOrWhiteSpace(cell.GetString()))
         );
@@ -146,7 +157,7 @@ internal sealed record RegistrationRequest
         {
             var isKnown =
                 sent.ValueKind == JsonValueKind.Object
-                && wrong.Errors is { Count: < BodyValidator.Most } all
+                && wrong.Errors is { Count: < BodyValidator.MaxErrors } all
                 && !all.ContainsKey("$.externalId");
             return (null, isKnown && sent.TryGetProperty("externalId", out var id) ? id.GetString() : null, wrong);
         }
@@ -325,12 +336,15 @@ internal sealed record RegistrationResponse(
             ActivityState: registration.ActivityState
         )
         {
-            Tag = EntityTag.Of(
-                registration.Version,
-                registration.Details is { } details ? $"full.{DigestOf(details, registration.Repeats)}"
-                    : registration.Person is null ? null
-                    : "full"
-            ),
+            Tag = EntityTag.Of(registration.Version, TagVariantOf(registration)),
+        };
+
+    private static string? TagVariantOf(RegistrationView registration) =>
+        registration switch
+        {
+            { Details: { } details } => $"full.{DigestOf(details, registration.Repeats)}",
+            { Person: not null } => "full",
+            _ => null,
         };
 
     /// <summary>Omits personal data, so that it never ends up in logs.</summary>
@@ -431,33 +445,32 @@ internal sealed record RegistrationResult(
     string? Detail
 )
 {
-    public static RegistrationResult Of(string? externalId, Outcome<RegistrationView> outcome, ActivityId activity) =>
-        outcome.Succeeded
-            ? new(
-                RegistrationResponse.StatusOf(outcome.Value),
-                externalId,
-                RegistrationResponse.From(outcome.Value, activity),
-                Code: null,
-                Detail: null
-            )
-            : Of(externalId, outcome.Refusal.ToProblem()) with
-            {
-                Registration = outcome.Value is { } there ? RegistrationResponse.From(there) : null,
-            };
+    public static RegistrationResult Of(string? externalId, Outcome<RegistrationView> outcome, ActivityId activity)
+    {
+        if (!outcome.Succeeded)
+        {
+            var refused = Of(externalId, outcome.Refusal.ToProblem());
+            var conflicting = outcome.Value is { } existing ? RegistrationResponse.From(existing) : null;
+            return refused with { Registration = conflicting };
+        }
 
-    public static RegistrationResult Of(string? externalId, Problem problem) =>
-        new(
-            problem.Status,
+        return new(
+            RegistrationResponse.StatusOf(outcome.Value),
             externalId,
-            null,
-            problem.Code,
-            problem.Errors is { } errors
-                ? string.Join(
-                    ' ',
-                    errors.Select(it => $"`{it.Key.TrimStart('$', '.')}` {string.Join(", ", it.Value)}.")
-                )
-                : problem.Detail
+            RegistrationResponse.From(outcome.Value, activity),
+            Code: null,
+            Detail: null
         );
+    }
+
+    public static RegistrationResult Of(string? externalId, Problem problem)
+    {
+        var fieldErrors = problem.Errors?.Select(it =>
+            $"`{it.Key.TrimStart('$', '.')}` {string.Join(", ", it.Value)}."
+        );
+        var detail = fieldErrors is null ? problem.Detail : string.Join(' ', fieldErrors);
+        return new(problem.Status, externalId, Registration: null, problem.Code, detail);
+    }
 
     /// <summary>Omits personal data, so that it never ends up in logs.</summary>
     public override string ToString() => $"RegistrationResult {{ Status = {Status} }}";

@@ -22,10 +22,19 @@ internal static partial class SpreadsheetCells
         );
 
     /// <summary>The error; null if the details are whole.</summary>
-    public static Problem? Fault(RegistrantDetails details) =>
-        Has(Rounded(), details.Phone, details.ExternalId) ? RoundedNumber
-        : Has(Decimals(), details.Phone)
-        || Has(
+    public static Problem? Fault(RegistrantDetails details)
+    {
+        if (Has(Rounded(), details.Phone, details.ExternalId))
+        {
+            return RoundedNumber;
+        }
+
+        if (Has(Decimals(), details.Phone))
+        {
+            return DamagedCell;
+        }
+
+        var hasErrorValue = Has(
             ErrorValue(),
             details.Name,
             details.Phone,
@@ -33,9 +42,9 @@ internal static partial class SpreadsheetCells
             details.Answers?.Food,
             details.Answers?.Transport,
             details.ExternalId
-        )
-            ? DamagedCell
-        : null;
+        );
+        return hasErrorValue ? DamagedCell : null;
+    }
 
     private static bool Has(Regex damage, params string?[] cells) => cells.OfType<string>().Any(damage.IsMatch);
 

@@ -26,24 +26,23 @@ internal static class AgendaDays
         var today = DateOnly.FromDateTime(
             NorwegianDates.Local(http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow())
         );
-        if (
-            selection.From < earliest
-            || selection.From >= latest
-            || selection.To > latest
-            || selection.To < selection.From
-        )
+        var isOutOfRange = selection.From < earliest || selection.From >= latest || selection.To > latest;
+        if (isOutOfRange || selection.To < selection.From)
         {
             return null;
         }
 
         var days = AgendaSelection.Of(selection, today);
         var until = selection.To is null ? days.From.AddDays(UsualDays - 1) : days.Until;
-        return until < days.From || until.DayNumber - days.From.DayNumber >= mostDays
-            ? null
-            : days with
-            {
-                Until = until,
-            };
+        if (until < days.From || until.DayNumber - days.From.DayNumber >= mostDays)
+        {
+            return null;
+        }
+
+        return days with
+        {
+            Until = until,
+        };
     }
 
     /// <summary>Documents the selection of the agenda, with the defaults and limits of its period.</summary>

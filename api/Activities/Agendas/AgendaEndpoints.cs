@@ -78,12 +78,7 @@ internal sealed class AgendaEndpoints : IEndpoints
     {
         var days = filter.Selection!;
         var at = await contexts.Of(days.Selection, http);
-        if (SelectionContexts.Unknown(days.Selection, at, name => name switch
-                {
-                    "centre" => noSuchCentre,
-                    "place" => noSuchPlace,
-                    _ => null,
-                }) is { } problem)
+        if (SelectionContexts.Unknown(days.Selection, at, ProblemOfUnknown) is { } problem)
         {
             return problem;
         }
@@ -96,6 +91,14 @@ internal sealed class AgendaEndpoints : IEndpoints
         );
         return AgendaResponse.Of(agenda, filter.Page.NextOf(agenda), at);
     }
+
+    private static Problem? ProblemOfUnknown(string parameter) =>
+        parameter switch
+        {
+            "centre" => noSuchCentre,
+            "place" => noSuchPlace,
+            _ => null,
+        };
 }
 
 internal static class AgendaOperations

@@ -73,12 +73,13 @@ internal static class AgendaCalendar
         {
             Restored = await RestoreTime.Of(http),
         };
-        return found.Length > MostEntries
-            ? tooLarge
-            : PreparedResponse.Of(
-                CalendarFile.Of(head, found.Select(it => EntryOf(it, at))),
-                CalendarEndpoints.MediaType
-            );
+        if (found.Length > MostEntries)
+        {
+            return tooLarge;
+        }
+
+        var calendar = CalendarFile.Of(head, found.Select(it => EntryOf(it, at)));
+        return PreparedResponse.Of(calendar, CalendarEndpoints.MediaType);
     }
 
     private static async Task<ImmutableArray<Occurrence>> Occurrences(

@@ -28,36 +28,16 @@ internal sealed class CalendarEndpoints : IEndpoints
     private static readonly TimeSpan keptWhenCancelled = TimeSpan.FromDays(30);
     public static readonly TimeSpan Refresh = TimeSpan.FromHours(1);
 
+    // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
         var group = routes.Files.MapGroup("/calendars").Under(Chapter);
-        group
-            .MapMethods("/all.ics", Endpoints.Read, All)
-            .Is(CalendarOperations.GetCalendar)
-            .AnswersFile(MediaType)
-            .Cached();
-        group
-            .MapMethods("/agenda.ics", Endpoints.Read, AgendaCalendar.Get)
-            .Is(SelectionOperations.GetAgendaCalendar)
-            .AnswersFile(MediaType);
-        group
-            .MapMethods("/centres/{id}.ics", Endpoints.Read, OfCentre)
-            .Is(CalendarOperations.GetCalendarOfCentre)
-            .AnswersFile(MediaType)
-            .Cached();
-        group
-            .MapMethods("/networks/{id}.ics", Endpoints.Read, OfNetwork)
-            .Is(CalendarOperations.GetCalendarOfNetwork)
-            .AnswersFile(MediaType)
-            .Cached();
-        group
-            .MapMethods("/activities/{id}.ics", Endpoints.Read, OfActivity)
-            .Is(CalendarOperations.GetCalendarOfActivity)
-            .AnswersFile(MediaType);
-        group
-            .MapMethods("/appointments/{id}.ics", Endpoints.Read, Appointment)
-            .Is(CalendarOperations.GetAppointment)
-            .AnswersFile(MediaType);
+        group.MapMethods("/all.ics", Endpoints.Read, All).Is(CalendarOperations.GetCalendar).AnswersFile(MediaType).Cached();
+        group.MapMethods("/agenda.ics", Endpoints.Read, AgendaCalendar.Get).Is(SelectionOperations.GetAgendaCalendar).AnswersFile(MediaType);
+        group.MapMethods("/centres/{id}.ics", Endpoints.Read, OfCentre).Is(CalendarOperations.GetCalendarOfCentre).AnswersFile(MediaType).Cached();
+        group.MapMethods("/networks/{id}.ics", Endpoints.Read, OfNetwork).Is(CalendarOperations.GetCalendarOfNetwork).AnswersFile(MediaType).Cached();
+        group.MapMethods("/activities/{id}.ics", Endpoints.Read, OfActivity).Is(CalendarOperations.GetCalendarOfActivity).AnswersFile(MediaType);
+        group.MapMethods("/appointments/{id}.ics", Endpoints.Read, Appointment).Is(CalendarOperations.GetAppointment).AnswersFile(MediaType);
     }
 
     private static async Task<FileResult> All(
@@ -77,15 +57,14 @@ internal sealed class CalendarEndpoints : IEndpoints
     )
     {
         var centre = await grains.Centre(id).Get(cancellation);
-        return centre.Succeeded
-            ? File(
-                language,
-                $"{language.Words.Activities}: {centre.Value.Profile.Name}",
-                id.Value,
-                await Read(grains, SinceLastYear(clock) with { Centres = [id] }, cancellation),
-                clock
-            )
-            : centre.Refusal.ToProblem();
+        if (!centre.Succeeded)
+        {
+            return centre.Refusal.ToProblem();
+        }
+
+        var title = $"{language.Words.Activities}: {centre.Value.Profile.Name}";
+        var occurrences = await Read(grains, SinceLastYear(clock) with { Centres = [id] }, cancellation);
+        return File(language, title, id.Value, occurrences, clock);
     }
 
     private static async Task<FileResult> OfNetwork(
@@ -97,15 +76,15 @@ internal sealed class CalendarEndpoints : IEndpoints
     )
     {
         var network = await grains.Network(id).Get(cancellation);
-        return network.Succeeded
-            ? File(
-                language,
-                $"{language.Words.Activities}: {network.Value.Profile.Name}",
-                id.Value,
-                await Read(grains, SinceLastYear(clock) with { Selection = new() { Networks = [id] } }, cancellation),
-                clock
-            )
-            : network.Refusal.ToProblem();
+        if (!network.Succeeded)
+        {
+            return network.Refusal.ToProblem();
+        }
+
+        var title = $"{language.Words.Activities}: {network.Value.Profile.Name}";
+        var selection = SinceLastYear(clock) with { Selection = new() { Networks = [id] } };
+        var occurrences = await Read(grains, selection, cancellation);
+        return File(language, title, id.Value, occurrences, clock);
     }
 
     private static async Task<FileResult> OfActivity(
@@ -133,17 +112,20 @@ internal sealed class CalendarEndpoints : IEndpoints
     {
         var name = language.Words["Avtale", "Avtale", "Appointment"];
         var activity = await grains.AgendaQueries.OfActivity(id, cancellation);
-        return activity.Succeeded
-            ? File(language, name, "avtale", activity.Value, clock, (view, _) =>
-                Entry(view, null) with
-                {
-                    Title = name,
-                    Language = language.Words.Language,
-                    Description = null,
-                    Kind = null,
-                }
-            )
-            : activity.Refusal.ToProblem();
+        if (!activity.Succeeded)
+        {
+            return activity.Refusal.ToProblem();
+        }
+
+        return File(language, name, "avtale", activity.Value, clock, (view, _) =>
+            Entry(view, site: null) with
+            {
+                Title = name,
+                Language = language.Words.Language,
+                Description = null,
+                Kind = null,
+            }
+        );
     }
 
     private static AgendaSelection SinceLastYear(TimeProvider clock) =>
@@ -210,12 +192,12 @@ internal sealed class CalendarEndpoints : IEndpoints
             Place = words.WhereTo(day.Place),
             IsWholeDays = day.Precision == TimePrecision.Days,
         };
-        return day.Cause == OccurrenceCause.Postponed
-            ? entry with
-            {
-                Status = CalendarStatus.Postponed,
-            }
-            : entry.In(day.State, words);
+        if (day.Cause == OccurrenceCause.Postponed)
+        {
+            return entry with { Status = CalendarStatus.Postponed };
+        }
+
+        return entry.In(day.State, words);
     }
 
     private static bool IsLongCancelled(ActivityView activity, TimeProvider clock) =>
@@ -235,9 +217,7 @@ internal sealed class CalendarEndpoints : IEndpoints
             Modified: activity.Changed,
             Title: activity.Profile.Title,
             Language: activity.Profile.Language,
-            Description: site is null || OwnPage(activity) is not { } own ? activity.Profile.Summary
-                : activity.Profile.Summary is { } summary ? $"{summary}\n\n{own}"
-                : own,
+            Description: site is null ? activity.Profile.Summary : SummaryWithOwnPage(activity),
             Place: null,
             Url: site is null ? null : $"{site}{Activities.ActivityPageEndpoints.AddressOf(activity.Id)}",
             Kind: activity.Profile.Kind.ToString().ToUpperInvariant(),
@@ -245,6 +225,17 @@ internal sealed class CalendarEndpoints : IEndpoints
                 ? $"{site}{PictureUrls.Of(picture)}"
                 : null
         );
+
+    private static string? SummaryWithOwnPage(ActivityView activity)
+    {
+        var summary = activity.Profile.Summary;
+        if (OwnPage(activity) is not { } page)
+        {
+            return summary;
+        }
+
+        return summary is null ? page : $"{summary}\n\n{page}";
+    }
 
     /// <summary>The organisers' own page, such as a meeting online; null if they have none.</summary>
     private static string? OwnPage(ActivityView activity) =>

@@ -127,9 +127,17 @@ internal static class CalendarFile
         ArgumentOutOfRangeException.ThrowIfLessThan(time, TimeSpan.FromSeconds(1));
         var seconds = (long)time.TotalSeconds;
         var invariant = CultureInfo.InvariantCulture;
-        return seconds % 3600 == 0 ? string.Create(invariant, $"PT{seconds / 3600}H")
-            : seconds % 60 == 0 ? string.Create(invariant, $"PT{seconds / 60}M")
-            : string.Create(invariant, $"PT{seconds}S");
+        if (seconds % 3600 == 0)
+        {
+            return string.Create(invariant, $"PT{seconds / 3600}H");
+        }
+
+        if (seconds % 60 == 0)
+        {
+            return string.Create(invariant, $"PT{seconds / 60}M");
+        }
+
+        return string.Create(invariant, $"PT{seconds}S");
     }
 
     /// <summary>A URL in ASCII. Unlike texts, URLs are not escaped (section 3.3.13), so they must not contain line breaks.</summary>

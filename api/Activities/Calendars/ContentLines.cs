@@ -69,7 +69,8 @@ internal sealed class ContentLines
             {
                 Write(line.AsSpan(begins, at - begins));
                 Write("\r\n ");
-                (begins, octets) = (at, 1);
+                begins = at;
+                octets = 1; // the space that begins a continuation line
             }
 
             octets += size;
@@ -92,9 +93,12 @@ internal sealed class ContentLines
         }
 
         var length = StringInfo.GetNextTextElementLength(window);
-        return Encoding.UTF8.GetByteCount(window[..length]) < MostOctets ? length
-            : char.IsSurrogatePair(line, at) ? 2
-            : 1;
+        if (Encoding.UTF8.GetByteCount(window[..length]) < MostOctets)
+        {
+            return length;
+        }
+
+        return char.IsSurrogatePair(line, at) ? 2 : 1;
     }
 
     private void Write(ReadOnlySpan<char> text) => Encoding.UTF8.GetBytes(text, written);

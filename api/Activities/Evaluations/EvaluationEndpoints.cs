@@ -23,21 +23,19 @@ internal sealed class EvaluationEndpoints : IEndpoints
         null
     );
 
+    // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/activities").Under(Chapter);
         group.MapMethods("/{id}/evaluation", Endpoints.Read, Get).Is(EvaluationOperations.GetEvaluation);
         group.MapPut("/{id}/evaluation", Put).Is(EvaluationOperations.PutEvaluation);
         group.MapPost("/{id}/evaluation/codes", MakeCodes).Is(EvaluationOperations.MakeEvaluationCodes);
-        group.MapPost("/{id}/evaluation/answers", AnswerIt).Is(EvaluationOperations.AnswerEvaluation);
+        group.MapPost("/{id}/evaluation/answers", SubmitAnswers).Is(EvaluationOperations.AnswerEvaluation);
         group.MapPost("/{id}/evaluation/close", Close).Is(EvaluationOperations.CloseEvaluation);
         group.MapPost("/{id}/evaluation/redactions", Redact).Is(EvaluationOperations.RedactEvaluation);
-        group
-            .MapMethods("/{id}/evaluation/results", Endpoints.Read, Results)
-            .Is(EvaluationOperations.GetEvaluationResults);
+        group.MapMethods("/{id}/evaluation/results", Endpoints.Read, Results).Is(EvaluationOperations.GetEvaluationResults);
         var all = routes.V1.MapGroup("/evaluations").Under(Chapter);
-        all.MapMethods("/questions", Endpoints.Read, ApiResult<ListResponse<CommonQuestionResponse>> () => bank)
-            .Is(EvaluationOperations.ListCommonQuestions);
+        all.MapMethods("/questions", Endpoints.Read, ApiResult<ListResponse<CommonQuestionResponse>> () => bank).Is(EvaluationOperations.ListCommonQuestions);
         all.MapMethods("/results", Endpoints.Read, Compare).Is(EvaluationOperations.CompareEvaluations);
     }
 
@@ -60,25 +58,20 @@ internal sealed class EvaluationEndpoints : IEndpoints
             return GatewayProblems.PreconditionOrCreate;
         }
 
-        var outcome = await grains
-            .Evaluation(id)
-            .Plan(
-                write.Command with
-                {
-                    Expected = null,
-                },
-                (int)Math.Min(basedOn, int.MaxValue),
-                write.Body.ToPlan(),
-                cancellation
-            );
+        var command = write.Command with { Expected = null };
+        var version = (int)Math.Min(basedOn, int.MaxValue);
+        var outcome = await grains.Evaluation(id).Plan(command, version, write.Body.ToPlan(), cancellation);
         var answer = outcome.ToResult(EvaluationResponse.From);
-        return write.Creates
-            ? answer with
-            {
-                Status = StatusCodes.Status201Created,
-                Location = $"/v1/activities/{id}/evaluation",
-            }
-            : answer;
+        if (!write.Creates)
+        {
+            return answer;
+        }
+
+        return answer with
+        {
+            Status = StatusCodes.Status201Created,
+            Location = $"/v1/activities/{id}/evaluation",
+        };
     }
 
     private static async Task<ApiResult<CodesResponse>> MakeCodes(
@@ -86,30 +79,24 @@ internal sealed class EvaluationEndpoints : IEndpoints
         Write<CodesRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Evaluation(id).MakeCodes(write.Command, write.Body.Count, cancellation)).ToResult(
-            it => new CodesResponse(it)
-        ) with
-        {
-            Status = StatusCodes.Status201Created,
-        };
+    )
+    {
+        var outcome = await grains.Evaluation(id).MakeCodes(write.Command, write.Body.Count, cancellation);
+        return outcome.ToResult(it => new CodesResponse(it)) with { Status = StatusCodes.Status201Created };
+    }
 
-    private static async Task<ApiResult<EvaluationResponse>> AnswerIt(
+    private static async Task<ApiResult<EvaluationResponse>> SubmitAnswers(
         ActivityId id,
         Write<AnswersRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            await grains
-                .Evaluation(id)
-                .Answer(
-                    write.Command,
-                    write.Body.Code,
-                    [.. write.Body.Answers.Select(it => it.ToResult())],
-                    cancellation
-                )
-        ).ToResult(EvaluationResponse.From);
+    )
+    {
+        var outcome = await grains
+            .Evaluation(id)
+            .Answer(write.Command, write.Body.Code, [.. write.Body.Answers.Select(it => it.ToResult())], cancellation);
+        return outcome.ToResult(EvaluationResponse.From);
+    }
 
     private static async Task<ApiResult<EvaluationResponse>> Close(
         ActivityId id,

@@ -45,35 +45,33 @@ internal sealed class EvidenceEndpoints : IEndpoints
         "Møtt digitalt",
     ];
 
+    // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/evidence").Under(Chapter);
         group.MapMethods("/attendance", Endpoints.Read, Attendance).Is(EvidenceOperations.GetAttendance);
-        group
-            .MapMethods("/attendance.csv", Endpoints.Read, AttendanceFile)
-            .Is(EvidenceOperations.GetAttendanceFile)
-            .AnswersFile(CsvFile.MediaType);
+        group.MapMethods("/attendance.csv", Endpoints.Read, AttendanceFile).Is(EvidenceOperations.GetAttendanceFile).AnswersFile(CsvFile.MediaType);
     }
 
     private static async Task<ApiResult<AttendanceResponse>> Attendance(
-        AttendanceParameters of,
+        AttendanceParameters parameters,
         IGrainFactory grains,
         CancellationToken cancellation
     )
     {
-        var counts = AttendanceResponse.From(await grains.ActivityQueries.Attendance(of.Filter, cancellation));
-        return await NoSuchCentre(counts, of, grains, cancellation) is { } problem ? problem : counts;
+        var counts = AttendanceResponse.From(await grains.ActivityQueries.Attendance(parameters.Filter, cancellation));
+        return await NoSuchCentre(counts, parameters, grains, cancellation) is { } problem ? problem : counts;
     }
 
     private static async Task<FileResult> AttendanceFile(
-        AttendanceParameters of,
+        AttendanceParameters parameters,
         CsvReader reader,
         IGrainFactory grains,
         CancellationToken cancellation
     )
     {
-        var counts = AttendanceResponse.From(await grains.ActivityQueries.Attendance(of.Filter, cancellation));
-        if (await NoSuchCentre(counts, of, grains, cancellation) is { } problem)
+        var counts = AttendanceResponse.From(await grains.ActivityQueries.Attendance(parameters.Filter, cancellation));
+        if (await NoSuchCentre(counts, parameters, grains, cancellation) is { } problem)
         {
             return problem;
         }
@@ -95,17 +93,21 @@ internal sealed class EvidenceEndpoints : IEndpoints
     /// <summary>Refuses member organisations, which do not organise activities. An empty result would look as if nobody had attended.</summary>
     private static async Task<Problem?> NoSuchCentre(
         AttendanceResponse counts,
-        AttendanceParameters of,
+        AttendanceParameters parameters,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        await grains.CentreQueries.Missing(
-            of.Filter.Selection.Centres.RemoveRange(counts.Items.Select(it => it.Centre)),
-            cancellation
-        )
-            is [var unknown, ..]
-            ? (await grains.Centre(unknown).Get(cancellation)).Refusal?.ToProblem()
-            : null;
+    )
+    {
+        var withoutCounts = parameters.Filter.Selection.Centres.RemoveRange(counts.Items.Select(it => it.Centre));
+        var missing = await grains.CentreQueries.Missing(withoutCounts, cancellation);
+        if (missing is not [var unknown, ..])
+        {
+            return null;
+        }
+
+        var centre = await grains.Centre(unknown).Get(cancellation);
+        return centre.Refusal?.ToProblem();
+    }
 
     private static object[] Row(AttendanceRecord record, string kind) =>
         [

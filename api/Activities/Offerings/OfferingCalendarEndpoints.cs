@@ -20,18 +20,13 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
 
     private static readonly TimeSpan refresh = TimeSpan.FromHours(12);
 
+    // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
         var group = routes.Files.MapGroup("/calendars").Under(CalendarEndpoints.Chapter);
-        group
-            .MapMethods("/offerings/{id}.ics", Endpoints.Read, Of)
-            .Is(OfferingOperations.GetCalendarOfOffering)
-            .AnswersFile(MediaType);
-        group
-            .MapMethods("/centres/{id}/offerings.ics", Endpoints.Read, OfCentre)
-            .Is(OfferingOperations.GetCalendarOfOfferings)
-            .AnswersFile(MediaType)
-            .Cached();
+        group.MapMethods("/offerings/{id}.ics", Endpoints.Read, Of).Is(OfferingOperations.GetCalendarOfOffering).AnswersFile(MediaType);
+        group.MapMethods("/centres/{id}/offerings.ics", Endpoints.Read, OfCentre).Is(OfferingOperations.GetCalendarOfOfferings)
+            .AnswersFile(MediaType).Cached();
     }
 
     private static async Task<FileResult> Of(

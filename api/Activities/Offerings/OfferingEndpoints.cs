@@ -80,12 +80,8 @@ internal sealed class OfferingEndpoints : IEndpoints
     )
     {
         var selection = filter.Selection!.Selection;
-        if (
-            SelectionContexts.Unknown(selection, await contexts.Of(selection, http), name =>
-                name == "place" ? noSuchPlace : null
-            ) is
-            { } problem
-        )
+        var at = await contexts.Of(selection, http);
+        if (SelectionContexts.Unknown(selection, at, name => name == "place" ? noSuchPlace : null) is { } problem)
         {
             return problem;
         }
@@ -185,10 +181,11 @@ internal sealed class OfferingEndpoints : IEndpoints
         Write<RedactOfferingRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Offering(id).Redact(write.Command, write.Body.Reason, cancellation)).ToResult(
-            OfferingResponse.Of
-        );
+    )
+    {
+        var outcome = await grains.Offering(id).Redact(write.Command, write.Body.Reason, cancellation);
+        return outcome.ToResult(OfferingResponse.Of);
+    }
 
     private static Task<ApiResult<OfferingResponse>> Publish(
         OfferingId id,
@@ -236,15 +233,27 @@ internal sealed class OfferingEndpoints : IEndpoints
         Write<OfferingDateChange> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        DayAttribute.Read(date) is not { } day ? noSuchDay
-        : write.Body.Came is not { } people
-            ? (await grains.Offering(id).ChangeDate(write.Command, write.Body.On(day), cancellation)).ToResult(
-                OfferingResponse.Of
-            )
-        : write.Body.IsCount
-            ? (await grains.Offering(id).Count(write.Command, day, people, cancellation)).ToResult(OfferingResponse.Of)
-        : countAlone;
+    )
+    {
+        if (DayAttribute.Read(date) is not { } day)
+        {
+            return noSuchDay;
+        }
+
+        if (write.Body.Came is not { } people)
+        {
+            var changed = await grains.Offering(id).ChangeDate(write.Command, write.Body.On(day), cancellation);
+            return changed.ToResult(OfferingResponse.Of);
+        }
+
+        if (!write.Body.IsCount)
+        {
+            return countAlone;
+        }
+
+        var counted = await grains.Offering(id).Count(write.Command, day, people, cancellation);
+        return counted.ToResult(OfferingResponse.Of);
+    }
 
     private static async Task<ApiResult<OfferingResponse>> DeleteDate(
         OfferingId id,

@@ -134,13 +134,25 @@ internal sealed record OfferingChange : OfferingFields
     public ImmutableArray<OfferingCountRecord> Came { get; init; } = [];
 
     /// <summary>The field that asks for a change which this request cannot make, and what to do instead; null for none.</summary>
-    public (string Field, string Error)? Fixed(OfferingView stored) =>
-        Id is { } id && id != stored.Id ? ("$.id", "must be the id in the URL")
-        : Owner is { } owner && owner != stored.Owner
-            ? ("$.owner", "cannot be changed: create a new offering for the other centre")
-        : State is { } state && state != stored.State
-            ? ("$.state", "cannot be changed here: use publish, pause or end, or leave it out")
-        : null;
+    public (string Field, string Error)? Fixed(OfferingView stored)
+    {
+        if (Id is { } id && id != stored.Id)
+        {
+            return ("$.id", "must be the id in the URL");
+        }
+
+        if (Owner is { } owner && owner != stored.Owner)
+        {
+            return ("$.owner", "cannot be changed: create a new offering for the other centre");
+        }
+
+        if (State is { } state && state != stored.State)
+        {
+            return ("$.state", "cannot be changed here: use publish, pause or end, or leave it out");
+        }
+
+        return null;
+    }
 }
 
 /// <summary>A change to an offering, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.</summary>

@@ -8,19 +8,14 @@ namespace NetworkBackend.Api.Proceedings;
 
 internal static class ActivityReportEndpoints
 {
+    // csharpier-ignore
     public static void MapReports(this RouteGroupBuilder group)
     {
-        group
-            .MapMethods("/{id}/report.md", Endpoints.Read, new Report(ActivityFileFormat.Markdown).Give)
-            .Is(ProceedingsOperations.ReportMarkdown)
+        group.MapMethods("/{id}/report.md", Endpoints.Read, new Report(ActivityFileFormat.Markdown).Give).Is(ProceedingsOperations.ReportMarkdown)
             .AnswersFile(DocumentTypes.Markdown);
-        group
-            .MapMethods("/{id}/report.html", Endpoints.Read, new Report(ActivityFileFormat.Html).Give)
-            .Is(ProceedingsOperations.ReportHtml)
+        group.MapMethods("/{id}/report.html", Endpoints.Read, new Report(ActivityFileFormat.Html).Give).Is(ProceedingsOperations.ReportHtml)
             .AnswersFile(DocumentTypes.Html);
-        group
-            .MapMethods("/{id}/report.docx", Endpoints.Read, new Report(ActivityFileFormat.Docx).Give)
-            .Is(ProceedingsOperations.ReportDocx)
+        group.MapMethods("/{id}/report.docx", Endpoints.Read, new Report(ActivityFileFormat.Docx).Give).Is(ProceedingsOperations.ReportDocx)
             .AnswersFile(DocumentTypes.Docx);
     }
 

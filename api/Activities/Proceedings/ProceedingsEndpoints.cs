@@ -23,34 +23,25 @@ internal sealed class ProceedingsEndpoints : IEndpoints
     private const string Table = Question + "/tables/{table:int:range(1,200)}";
     private const string OfVersion = "/versions/{version:int:min(1)}";
 
+    // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/activities").Under(Chapter);
         group.MapMethods("/{id}/groupwork", Endpoints.Read, GroupWork).Is(ProceedingsOperations.ListGroupWork);
         group.MapMethods(Question, Endpoints.Read, GetQuestion).Is(ProceedingsOperations.GetQuestion);
         group.MapPut(Question, PutQuestion).Is(ProceedingsOperations.PutQuestion);
-        group
-            .MapMethods($"{Question}/versions", Endpoints.Read, QuestionVersions)
-            .Is(ProceedingsOperations.ListQuestionVersions);
-        group
-            .MapMethods(Question + OfVersion, Endpoints.Read, QuestionVersion)
-            .Is(ProceedingsOperations.GetQuestionVersion);
+        group.MapMethods($"{Question}/versions", Endpoints.Read, QuestionVersions).Is(ProceedingsOperations.ListQuestionVersions);
+        group.MapMethods(Question + OfVersion, Endpoints.Read, QuestionVersion).Is(ProceedingsOperations.GetQuestionVersion);
         group.MapPost($"{Question}/redactions", RedactQuestion).Is(ProceedingsOperations.RedactQuestion);
         group.MapMethods(Table, Endpoints.Read, GetTable).Is(ProceedingsOperations.GetTable);
         group.MapPut(Table, PutTable).Is(ProceedingsOperations.PutTable);
-        group
-            .MapMethods($"{Table}/versions", Endpoints.Read, TableVersions)
-            .Is(ProceedingsOperations.ListTableVersions);
+        group.MapMethods($"{Table}/versions", Endpoints.Read, TableVersions).Is(ProceedingsOperations.ListTableVersions);
         group.MapMethods(Table + OfVersion, Endpoints.Read, TableVersion).Is(ProceedingsOperations.GetTableVersion);
         group.MapPost($"{Table}/redactions", RedactTable).Is(ProceedingsOperations.RedactTable);
         group.MapMethods("/{id}/minutes", Endpoints.Read, GetMinutes).Is(ProceedingsOperations.GetMinutes);
         group.MapPut("/{id}/minutes", PutMinutes).Is(ProceedingsOperations.PutMinutes);
-        group
-            .MapMethods("/{id}/minutes/versions", Endpoints.Read, MinutesVersions)
-            .Is(ProceedingsOperations.ListMinutesVersions);
-        group
-            .MapMethods("/{id}/minutes" + OfVersion, Endpoints.Read, MinutesVersion)
-            .Is(ProceedingsOperations.GetMinutesVersion);
+        group.MapMethods("/{id}/minutes/versions", Endpoints.Read, MinutesVersions).Is(ProceedingsOperations.ListMinutesVersions);
+        group.MapMethods("/{id}/minutes" + OfVersion, Endpoints.Read, MinutesVersion).Is(ProceedingsOperations.GetMinutesVersion);
         group.MapPost("/{id}/minutes/redactions", RedactMinutes).Is(ProceedingsOperations.RedactMinutes);
         group.MapPost("/{id}/minutes/agree", Agree).Is(ProceedingsOperations.AgreeToMinutes);
         group.MapReports();
@@ -70,10 +61,12 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            await grains.Proceedings(id).Get(caller.ForActivities(), PartId.OfQuestion(question), null, cancellation)
-        ).ToResult(QuestionResponse.From);
+    )
+    {
+        var part = PartId.OfQuestion(question);
+        var outcome = await grains.Proceedings(id).Get(caller.ForActivities(), part, version: null, cancellation);
+        return outcome.ToResult(QuestionResponse.From);
+    }
 
     private static Task<ApiResult<QuestionResponse>> PutQuestion(
         ActivityId id,
@@ -107,12 +100,12 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         Write<PartRedactRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            await grains
-                .Proceedings(id)
-                .Redact(write.Command, write.Body.ToRedaction(PartId.OfQuestion(question)), cancellation)
-        ).ToResult(QuestionResponse.From);
+    )
+    {
+        var redaction = write.Body.ToRedaction(PartId.OfQuestion(question));
+        var outcome = await grains.Proceedings(id).Redact(write.Command, redaction, cancellation);
+        return outcome.ToResult(QuestionResponse.From);
+    }
 
     private static async Task<ApiResult<TableResponse>> GetTable(
         ActivityId id,
@@ -121,12 +114,12 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            await grains
-                .Proceedings(id)
-                .Get(caller.ForActivities(), PartId.OfTable(question, table), null, cancellation)
-        ).ToResult(TableResponse.From);
+    )
+    {
+        var part = PartId.OfTable(question, table);
+        var outcome = await grains.Proceedings(id).Get(caller.ForActivities(), part, version: null, cancellation);
+        return outcome.ToResult(TableResponse.From);
+    }
 
     private static Task<ApiResult<TableResponse>> PutTable(
         ActivityId id,
@@ -173,12 +166,12 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         Write<PartRedactRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            await grains
-                .Proceedings(id)
-                .Redact(write.Command, write.Body.ToRedaction(PartId.OfTable(question, table)), cancellation)
-        ).ToResult(TableResponse.From);
+    )
+    {
+        var redaction = write.Body.ToRedaction(PartId.OfTable(question, table));
+        var outcome = await grains.Proceedings(id).Redact(write.Command, redaction, cancellation);
+        return outcome.ToResult(TableResponse.From);
+    }
 
     private static async Task<ApiResult<MinutesResponse>> GetMinutes(
         ActivityId id,
@@ -215,20 +208,23 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         Write<PartRedactRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            await grains.Proceedings(id).Redact(write.Command, write.Body.ToRedaction(PartId.Minutes), cancellation)
-        ).ToResult(PartResponse.From);
+    )
+    {
+        var redaction = write.Body.ToRedaction(PartId.Minutes);
+        var outcome = await grains.Proceedings(id).Redact(write.Command, redaction, cancellation);
+        return outcome.ToResult(PartResponse.From);
+    }
 
     private static async Task<ApiResult<MinutesResponse>> Agree(
         ActivityId id,
         Write<AgreementRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Proceedings(id).Agree(write.Command, write.Body.Hash, cancellation)).ToResult(
-            MinutesResponse.From
-        );
+    )
+    {
+        var outcome = await grains.Proceedings(id).Agree(write.Command, write.Body.Hash, cancellation);
+        return outcome.ToResult(MinutesResponse.From);
+    }
 
     private static async Task<ApiResult<PartResponse>> Version(
         ActivityId id,
@@ -237,10 +233,11 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Proceedings(id).Get(caller.ForActivities(), part, version, cancellation)).ToResult(
-            PartResponse.From
-        );
+    )
+    {
+        var outcome = await grains.Proceedings(id).Get(caller.ForActivities(), part, version, cancellation);
+        return outcome.ToResult(PartResponse.From);
+    }
 
     private static async Task<ApiResult<ListResponse<PartVersionResponse>>> Versions(
         ActivityId id,
@@ -282,25 +279,19 @@ internal sealed class ProceedingsEndpoints : IEndpoints
             return GatewayProblems.PreconditionOrCreate; // If-Match: * could overwrite text that the caller has not read
         }
 
-        var outcome = await grains
-            .Proceedings(id)
-            .Write(
-                write.Command with
-                {
-                    Expected = null,
-                },
-                part,
-                (int)Math.Min(basedOn, int.MaxValue),
-                text(),
-                cancellation
-            );
+        var command = write.Command with { Expected = null };
+        var version = (int)Math.Min(basedOn, int.MaxValue);
+        var outcome = await grains.Proceedings(id).Write(command, part, version, text(), cancellation);
         var answer = outcome.ToResult(view);
-        return write.Creates
-            ? answer with
-            {
-                Status = StatusCodes.Status201Created,
-                Location = $"/v1/activities/{id}/{part}",
-            }
-            : answer;
+        if (!write.Creates)
+        {
+            return answer;
+        }
+
+        return answer with
+        {
+            Status = StatusCodes.Status201Created,
+            Location = $"/v1/activities/{id}/{part}",
+        };
     }
 }

@@ -6,7 +6,7 @@ internal sealed class Readiness(TimeProvider clock) : ISingleton
     /// <summary>The time limit for a health check.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
-    private static readonly TimeSpan Holds = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan CacheDuration = TimeSpan.FromMilliseconds(500);
     private readonly Lock _gate = new();
     private volatile bool _isLeaving;
     private volatile bool _isBeingFilled;
@@ -31,9 +31,10 @@ internal sealed class Readiness(TimeProvider clock) : ISingleton
     {
         lock (_gate)
         {
-            if (_check is null || (_check.IsCompleted && clock.GetElapsedTime(_since) >= Holds))
+            if (_check is null || (_check.IsCompleted && clock.GetElapsedTime(_since) >= CacheDuration))
             {
-                (_check, _since) = (Once(ask), clock.GetTimestamp());
+                _check = Once(ask);
+                _since = clock.GetTimestamp();
             }
 
             return _check;

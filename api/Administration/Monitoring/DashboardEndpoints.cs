@@ -65,10 +65,17 @@ internal static class DashboardEndpoints
     private static Task Pass(HttpContext http, RequestDelegate handler, bool isOfOneSilo)
     {
         SecurityHeaders.WriteForDesk(http, isPrivateLink: false);
-        return !IsOperator(http) ? GatewayProblems.AuthRequired.ExecuteAsync(http)
-            : isOfOneSilo && !IsSiloAddress(http.Request.RouteValues.Values.SingleOrDefault() as string)
-                ? GatewayProblems.RouteNotFound.ExecuteAsync(http)
-            : handler(http);
+        if (!IsOperator(http))
+        {
+            return GatewayProblems.AuthRequired.ExecuteAsync(http);
+        }
+
+        if (isOfOneSilo && !IsSiloAddress(http.Request.RouteValues.Values.SingleOrDefault() as string))
+        {
+            return GatewayProblems.RouteNotFound.ExecuteAsync(http);
+        }
+
+        return handler(http);
     }
 
     /// <summary>As at the desk, a key that is limited to scopes is no session.</summary>
@@ -83,8 +90,11 @@ internal static class DashboardEndpoints
         && ushort.TryParse(endpoint[(colon + 1)..], out _)
         && int.TryParse(generation, out _);
 
-    private static void SeeOther(HttpContext http, string address) =>
-        (http.Response.StatusCode, http.Response.Headers.Location) = (StatusCodes.Status303SeeOther, address);
+    private static void SeeOther(HttpContext http, string address)
+    {
+        http.Response.StatusCode = StatusCodes.Status303SeeOther;
+        http.Response.Headers.Location = address;
+    }
 
     private static string Page()
     {

@@ -19,6 +19,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
     public static ExportedKind Exported { get; } =
         ExportedKind.Of<ConsultationView>(7, ConsultationView.Changes, ConsultationResponse.From);
 
+    // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/consultations").Under(Chapter);
@@ -29,30 +30,15 @@ internal sealed class ConsultationEndpoints : IEndpoints
         group.MapPost("/{id}/open", Open).Is(ConsultationOperations.OpenConsultation);
         group.MapPost("/{id}/close", Close).Is(ConsultationOperations.CloseConsultation);
         group.MapPost("/{id}/centres/{centre}/decline", Decline).Is(ConsultationOperations.DeclineConsultation);
-        group
-            .MapPost("/{id}/centres/{centre}/reconsider", Reconsider)
-            .Is(ConsultationOperations.ReconsiderConsultation);
+        group.MapPost("/{id}/centres/{centre}/reconsider", Reconsider).Is(ConsultationOperations.ReconsiderConsultation);
         group.MapPost("/{id}/response", Begin).Is(ConsultationOperations.BeginResponse);
         group.MapMethods("/{id}/response", Endpoints.Read, Response).Is(ConsultationOperations.GetResponse);
-        group
-            .MapMethods("/{id}/response/sections/{number:int:min(1)}", Endpoints.Read, Section)
-            .Is(ConsultationOperations.GetSection);
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}", Endpoints.Read, Section).Is(ConsultationOperations.GetSection);
         group.MapPut("/{id}/response/sections/{number:int:min(1)}", WriteSection).Is(ConsultationOperations.PutSection);
-        group
-            .MapDelete("/{id}/response/sections/{number:int:min(1)}", DeleteSection)
-            .Is(ConsultationOperations.DeleteSection);
-        group
-            .MapPost("/{id}/response/sections/{number:int:min(1)}/move", MoveSection)
-            .Is(ConsultationOperations.MoveSection);
-        group
-            .MapMethods("/{id}/response/sections/{number:int:min(1)}/versions", Endpoints.Read, Versions)
-            .Is(ConsultationOperations.ListSectionVersions);
-        group
-            .MapMethods(
-                "/{id}/response/sections/{number:int:min(1)}/versions/{version:int:min(1)}",
-                Endpoints.Read,
-                Version
-            )
+        group.MapDelete("/{id}/response/sections/{number:int:min(1)}", DeleteSection).Is(ConsultationOperations.DeleteSection);
+        group.MapPost("/{id}/response/sections/{number:int:min(1)}/move", MoveSection).Is(ConsultationOperations.MoveSection);
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/versions", Endpoints.Read, Versions).Is(ConsultationOperations.ListSectionVersions);
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/versions/{version:int:min(1)}", Endpoints.Read, Version)
             .Is(ConsultationOperations.GetSectionVersion);
         group.MapPost("/{id}/response/freeze", Freeze).Is(ConsultationOperations.FreezeResponse);
         group.MapPost("/{id}/response/signing", Sign).Is(ConsultationOperations.BeginSigning);
@@ -84,21 +70,24 @@ internal sealed class ConsultationEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        filter.Page.Of(
-            filter is { Url: null, Reference: null }
-                ? await grains.ConsultationQueries.Select(
-                    caller.ForResponses(),
-                    filter.State,
-                    filter.Selection,
-                    filter.Before,
-                    filter.Page.Fetch,
-                    cancellation
-                )
-                : filter.Of(await grains.ConsultationQueries.Same(filter.Url, filter.Reference, cancellation)),
-            ConsultationListFilter.Key,
-            ConsultationResponse.From
+    )
+    {
+        if (filter is not { Url: null, Reference: null })
+        {
+            var same = await grains.ConsultationQueries.Same(filter.Url, filter.Reference, cancellation);
+            return filter.Page.Of(filter.Of(same), ConsultationListFilter.Key, ConsultationResponse.From);
+        }
+
+        var selected = await grains.ConsultationQueries.Select(
+            caller.ForResponses(),
+            filter.State,
+            filter.Selection,
+            filter.Before,
+            filter.Page.Fetch,
+            cancellation
         );
+        return filter.Page.Of(selected, ConsultationListFilter.Key, ConsultationResponse.From);
+    }
 
     private static async Task<ApiResult<ConsultationResponse>> Get(
         ConsultationId id,
@@ -112,20 +101,13 @@ internal sealed class ConsultationEndpoints : IEndpoints
         Write<ConsultationPatch> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            await grains
-                .Consultation(id)
-                .Change(
-                    write.Command with
-                    {
-                        Expected = null,
-                    },
-                    write.Command.Expected,
-                    write.Body.ToChange(),
-                    cancellation
-                )
-        ).ToResult(ConsultationResponse.From);
+    )
+    {
+        var command = write.Command with { Expected = null };
+        var change = write.Body.ToChange();
+        var outcome = await grains.Consultation(id).Change(command, write.Command.Expected, change, cancellation);
+        return outcome.ToResult(ConsultationResponse.From);
+    }
 
     private static async Task<ApiResult<ConsultationResponse>> Open(
         ConsultationId id,
@@ -147,10 +129,11 @@ internal sealed class ConsultationEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).Decline(write.Command, centre, cancellation)).ToResult(
-            ConsultationResponse.From
-        );
+    )
+    {
+        var outcome = await grains.Consultation(id).Decline(write.Command, centre, cancellation);
+        return outcome.ToResult(ConsultationResponse.From);
+    }
 
     private static async Task<ApiResult<ConsultationResponse>> Reconsider(
         ConsultationId id,
@@ -158,24 +141,26 @@ internal sealed class ConsultationEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).Reconsider(write.Command, centre, cancellation)).ToResult(
-            ConsultationResponse.From
-        );
+    )
+    {
+        var outcome = await grains.Consultation(id).Reconsider(write.Command, centre, cancellation);
+        return outcome.ToResult(ConsultationResponse.From);
+    }
 
     private static async Task<ApiResult<JointResponseResponse>> Begin(
         ConsultationId id,
         Write<ResponseRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).BeginResponse(write.Command, write.Body.ToResponse(), cancellation)).ToResult(
-            JointResponseResponse.For(write.Command.By)
-        ) with
+    )
+    {
+        var outcome = await grains.Consultation(id).BeginResponse(write.Command, write.Body.ToResponse(), cancellation);
+        return outcome.ToResult(JointResponseResponse.For(write.Command.By)) with
         {
             Status = StatusCodes.Status201Created,
             Location = $"/v1/consultations/{id}/response",
         };
+    }
 
     private static async Task<ApiResult<JointResponseResponse>> Response(
         ConsultationId id,
@@ -206,29 +191,22 @@ internal sealed class ConsultationEndpoints : IEndpoints
             return GatewayProblems.PreconditionOrCreate; // If-Match: * could overwrite text that the caller has not read
         }
 
+        var command = write.Command with { Expected = null };
+        var version = (int)Math.Min(basedOn, int.MaxValue);
         var outcome = await grains
             .Consultation(id)
-            .WriteSection(
-                write.Command with
-                {
-                    Expected = null,
-                },
-                number,
-                (int)Math.Min(basedOn, int.MaxValue),
-                write.Body.ToText(),
-                cancellation
-            );
+            .WriteSection(command, number, version, write.Body.ToText(), cancellation);
         var answer = outcome.ToResult(SectionResponse.From);
-        return write.Creates
-            ? answer with
-            {
-                Status = StatusCodes.Status201Created,
-                Location = string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"/v1/consultations/{id}/response/sections/{number}"
-                ),
-            }
-            : answer;
+        if (!write.Creates)
+        {
+            return answer;
+        }
+
+        var location = string.Create(
+            CultureInfo.InvariantCulture,
+            $"/v1/consultations/{id}/response/sections/{number}"
+        );
+        return answer with { Status = StatusCodes.Status201Created, Location = location };
     }
 
     private static async Task<ApiResult<JointResponseResponse>> MoveSection(
@@ -237,10 +215,11 @@ internal sealed class ConsultationEndpoints : IEndpoints
         Write<MoveRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).MoveSection(write.Command, number, write.Body.Before, cancellation)).ToResult(
-            JointResponseResponse.For(write.Command.By)
-        );
+    )
+    {
+        var outcome = await grains.Consultation(id).MoveSection(write.Command, number, write.Body.Before, cancellation);
+        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+    }
 
     private static async Task<ApiResult<JointResponseResponse>> DeleteSection(
         ConsultationId id,
@@ -248,10 +227,11 @@ internal sealed class ConsultationEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).DeleteSection(write.Command, number, cancellation)).ToResult(
-            JointResponseResponse.For(write.Command.By)
-        );
+    )
+    {
+        var outcome = await grains.Consultation(id).DeleteSection(write.Command, number, cancellation);
+        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+    }
 
     private static async Task<ApiResult<ListResponse<SectionVersionResponse>>> Versions(
         ConsultationId id,
@@ -268,13 +248,16 @@ internal sealed class ConsultationEndpoints : IEndpoints
         }
 
         var outcome = await grains.Consultation(id).SectionVersions(caller, number, after, page.Fetch, cancellation);
-        return outcome.Succeeded
-            ? page.Of(
-                outcome.Value,
-                version => version.Number.ToString(CultureInfo.InvariantCulture),
-                SectionVersionResponse.From
-            )
-            : outcome.Refusal.ToProblem();
+        if (!outcome.Succeeded)
+        {
+            return outcome.Refusal.ToProblem();
+        }
+
+        return page.Of(
+            outcome.Value,
+            version => version.Number.ToString(CultureInfo.InvariantCulture),
+            SectionVersionResponse.From
+        );
     }
 
     private static async Task<ApiResult<SectionResponse>> Version(
@@ -293,14 +276,14 @@ internal sealed class ConsultationEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            review.IsOn
-                ? await grains
-                    .Consultation(id)
-                    .Advance(write.Command, new(LockingStep.Freeze, Confirmed: []), cancellation)
-                : await grains.Consultation(id).Freeze(write.Command, cancellation)
-        ).ToResult(JointResponseResponse.For(write.Command.By));
+    )
+    {
+        var consultation = grains.Consultation(id);
+        var outcome = review.IsOn
+            ? await consultation.Advance(write.Command, new(LockingStep.Freeze, Confirmed: []), cancellation)
+            : await consultation.Freeze(write.Command, cancellation);
+        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+    }
 
     private static async Task<ApiResult<JointResponseResponse>> Sign(
         ConsultationId id,
@@ -308,44 +291,47 @@ internal sealed class ConsultationEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            review.IsOn
-                ? await grains
-                    .Consultation(id)
-                    .Advance(write.Command, new(LockingStep.BeginSigning, Confirmed: []), cancellation)
-                : await grains.Consultation(id).BeginSigning(write.Command, cancellation)
-        ).ToResult(JointResponseResponse.For(write.Command.By));
+    )
+    {
+        var consultation = grains.Consultation(id);
+        var outcome = review.IsOn
+            ? await consultation.Advance(write.Command, new(LockingStep.BeginSigning, Confirmed: []), cancellation)
+            : await consultation.BeginSigning(write.Command, cancellation);
+        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+    }
 
     private static async Task<ApiResult<JointResponseResponse>> EndSigning(
         ConsultationId id,
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).EndSigning(write.Command, cancellation)).ToResult(
-            JointResponseResponse.For(write.Command.By)
-        );
+    )
+    {
+        var outcome = await grains.Consultation(id).EndSigning(write.Command, cancellation);
+        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+    }
 
     private static async Task<ApiResult<JointResponseResponse>> Reopen(
         ConsultationId id,
         Write<ReasonRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).Reopen(write.Command, write.Body.Reason, cancellation)).ToResult(
-            JointResponseResponse.For(write.Command.By)
-        );
+    )
+    {
+        var outcome = await grains.Consultation(id).Reopen(write.Command, write.Body.Reason, cancellation);
+        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+    }
 
     private static async Task<ApiResult<JointResponseResponse>> Abandon(
         ConsultationId id,
         Write<ReasonRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).Abandon(write.Command, write.Body.Reason, cancellation)).ToResult(
-            JointResponseResponse.For(write.Command.By)
-        );
+    )
+    {
+        var outcome = await grains.Consultation(id).Abandon(write.Command, write.Body.Reason, cancellation);
+        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+    }
 
     private static async Task<ApiResult<JointResponseResponse>> Judge(
         ConsultationId id,
@@ -353,18 +339,20 @@ internal sealed class ConsultationEndpoints : IEndpoints
         Write<VerdictRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).Judge(write.Command, centre, write.Body.ToVerdict(), cancellation)).ToResult(
-            JointResponseResponse.For(write.Command.By)
-        );
+    )
+    {
+        var outcome = await grains.Consultation(id).Judge(write.Command, centre, write.Body.ToVerdict(), cancellation);
+        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+    }
 
     private static async Task<ApiResult<JointResponseResponse>> Redact(
         ConsultationId id,
         Write<ResponseRedactRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).Redact(write.Command, write.Body.ToRedaction(), cancellation)).ToResult(
-            JointResponseResponse.For(write.Command.By)
-        );
+    )
+    {
+        var outcome = await grains.Consultation(id).Redact(write.Command, write.Body.ToRedaction(), cancellation);
+        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+    }
 }

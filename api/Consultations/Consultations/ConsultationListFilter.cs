@@ -50,29 +50,19 @@ internal sealed record ConsultationListFilter(
 
     /// <summary>The page of consultations that were found by <see cref="Url"/> or <see cref="Reference"/>: a few, sorted like the list.</summary>
     public ImmutableArray<ConsultationView> Of(ImmutableArray<ConsultationView> found) =>
-        [
-            .. found
-                .Where(consultation =>
-                    (State is null || consultation.State == State)
-                    && Selection.Covers(consultation.Deadline)
-                    && (Selection.Centres.IsEmpty || Selection.Centres.Contains(consultation.Owner))
-                    && (
-                        Selection.Kinds.IsEmpty
-                        || Selection.Kinds.Contains(SelectionRules.NameOf(consultation.Profile.Kind))
-                    )
-                    && (
-                        Selection.Networks.IsEmpty
-                        || Selection.Networks.Any(network => network == consultation.Profile.Network)
-                    )
-                    && (Selection.Topics.IsEmpty || Selection.Topics.Any(consultation.Profile.Topics.Contains))
-                    && (
-                        Before is null
-                        || (consultation.Deadline, consultation.Id.Value).CompareTo((Before.Deadline, Before.Id.Value))
-                            < 0
-                    )
-                )
-                .Take(Page.Fetch),
-        ];
+        [.. found.Where(it => Matches(it) && FollowsCursor(it)).Take(Page.Fetch)];
+
+    private bool Matches(ConsultationView consultation) =>
+        (State is null || consultation.State == State)
+        && Selection.Covers(consultation.Deadline)
+        && (Selection.Centres.IsEmpty || Selection.Centres.Contains(consultation.Owner))
+        && (Selection.Kinds.IsEmpty || Selection.Kinds.Contains(SelectionRules.NameOf(consultation.Profile.Kind)))
+        && (Selection.Networks.IsEmpty || Selection.Networks.Any(network => network == consultation.Profile.Network))
+        && (Selection.Topics.IsEmpty || Selection.Topics.Any(consultation.Profile.Topics.Contains));
+
+    private bool FollowsCursor(ConsultationView consultation) =>
+        Before is null
+        || (consultation.Deadline, consultation.Id.Value).CompareTo((Before.Deadline, Before.Id.Value)) < 0;
 
     /// <summary>A consultation's sort key, for cursors.</summary>
     public static string Key(ConsultationView of) => TimeKey.Write(of.Deadline, of.Id.Value);

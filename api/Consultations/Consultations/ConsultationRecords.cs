@@ -304,16 +304,21 @@ internal sealed partial record ConsultationResponse(
             Cancelled = consultation.Profile.IsCancelled ? true : null,
             Network = consultation.Profile.Network,
             Topics = consultation.Profile.Topics,
-            Tag = EntityTag.Of(
-                consultation.Revision,
-                consultation.Forecast is { } forecast
-                        ? string.Create(
-                            CultureInfo.InvariantCulture,
-                            $"full-{consultation.Version}-{forecast.DaysLeft}"
-                        )
-                    : consultation.Response is not null ? "submitted"
-                    : consultation.Declined.IsEmpty ? null
-                    : $"declined-{string.Join('-', consultation.Declined)}"
-            ),
+            Tag = EntityTag.Of(consultation.Revision, TagVariantOf(consultation)),
         }.WithTextsOf(consultation.Profile);
+
+    private static string? TagVariantOf(ConsultationView consultation)
+    {
+        if (consultation.Forecast is { } forecast)
+        {
+            return string.Create(CultureInfo.InvariantCulture, $"full-{consultation.Version}-{forecast.DaysLeft}");
+        }
+
+        if (consultation.Response is not null)
+        {
+            return "submitted";
+        }
+
+        return consultation.Declined.IsEmpty ? null : $"declined-{string.Join('-', consultation.Declined)}";
+    }
 }

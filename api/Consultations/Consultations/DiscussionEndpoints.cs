@@ -56,41 +56,20 @@ internal sealed record DifferenceFilter(int? From, int? To, Problem? Problem)
 
 internal static class DiscussionEndpoints
 {
+    // csharpier-ignore
     public static void MapDiscussion(this RouteGroupBuilder group)
     {
-        group
-            .MapMethods("/{id}/response/sections/{number:int:min(1)}/diff", Endpoints.Read, Difference)
-            .Is(ConsultationOperations.GetSectionDifference);
-        group
-            .MapMethods("/{id}/response/verdicts/{centre}/difference", Endpoints.Read, SinceVerdict)
-            .Is(ConsultationOperations.GetDifferenceSinceVerdict);
-        group
-            .MapPost("/{id}/response/sections/{number:int:min(1)}/amendments", Propose)
-            .Is(ConsultationOperations.ProposeAmendment);
-        group
-            .MapMethods("/{id}/response/amendments", Endpoints.Read, Amendments)
-            .Is(ConsultationOperations.ListAmendments);
-        group
-            .MapMethods("/{id}/response/amendments/{number:int:min(1)}", Endpoints.Read, Amendment)
-            .Is(ConsultationOperations.GetAmendment);
-        group
-            .MapPost("/{id}/response/amendments/{number:int:min(1)}/accept", Accept)
-            .Is(ConsultationOperations.AcceptAmendment);
-        group
-            .MapPost("/{id}/response/amendments/{number:int:min(1)}/renew", Renew)
-            .Is(ConsultationOperations.RenewAmendment);
-        group
-            .MapPost("/{id}/response/amendments/{number:int:min(1)}/reject", Reject)
-            .Is(ConsultationOperations.RejectAmendment);
-        group
-            .MapPost("/{id}/response/sections/{number:int:min(1)}/comments", Comment)
-            .Is(ConsultationOperations.WriteComment);
-        group
-            .MapMethods("/{id}/response/sections/{number:int:min(1)}/comments", Endpoints.Read, Comments)
-            .Is(ConsultationOperations.ListComments);
-        group
-            .MapPost("/{id}/response/comments/{number:int:min(1)}/resolve", Resolve)
-            .Is(ConsultationOperations.ResolveThread);
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/diff", Endpoints.Read, Difference).Is(ConsultationOperations.GetSectionDifference);
+        group.MapMethods("/{id}/response/verdicts/{centre}/difference", Endpoints.Read, SinceVerdict).Is(ConsultationOperations.GetDifferenceSinceVerdict);
+        group.MapPost("/{id}/response/sections/{number:int:min(1)}/amendments", Propose).Is(ConsultationOperations.ProposeAmendment);
+        group.MapMethods("/{id}/response/amendments", Endpoints.Read, Amendments).Is(ConsultationOperations.ListAmendments);
+        group.MapMethods("/{id}/response/amendments/{number:int:min(1)}", Endpoints.Read, Amendment).Is(ConsultationOperations.GetAmendment);
+        group.MapPost("/{id}/response/amendments/{number:int:min(1)}/accept", Accept).Is(ConsultationOperations.AcceptAmendment);
+        group.MapPost("/{id}/response/amendments/{number:int:min(1)}/renew", Renew).Is(ConsultationOperations.RenewAmendment);
+        group.MapPost("/{id}/response/amendments/{number:int:min(1)}/reject", Reject).Is(ConsultationOperations.RejectAmendment);
+        group.MapPost("/{id}/response/sections/{number:int:min(1)}/comments", Comment).Is(ConsultationOperations.WriteComment);
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/comments", Endpoints.Read, Comments).Is(ConsultationOperations.ListComments);
+        group.MapPost("/{id}/response/comments/{number:int:min(1)}/resolve", Resolve).Is(ConsultationOperations.ResolveThread);
     }
 
     private static async Task<ApiResult<DifferenceResponse>> Difference(
@@ -100,10 +79,13 @@ internal static class DiscussionEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            await grains.Consultation(id).SectionDifference(caller, number, filter.From, filter.To, cancellation)
-        ).ToResult(it => new DifferenceResponse(it.From, it.To, [.. it.Runs.Select(RunResponse.From)]));
+    )
+    {
+        var outcome = await grains
+            .Consultation(id)
+            .SectionDifference(caller, number, filter.From, filter.To, cancellation);
+        return outcome.ToResult(it => new DifferenceResponse(it.From, it.To, [.. it.Runs.Select(RunResponse.From)]));
+    }
 
     private static async Task<ApiResult<SinceVerdictResponse>> SinceVerdict(
         ConsultationId id,
@@ -111,10 +93,13 @@ internal static class DiscussionEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).DifferenceSinceVerdict(caller, centre, cancellation)).ToResult(
-            sections => new SinceVerdictResponse([.. sections.Select(SectionDifferenceResponse.From)])
-        );
+    )
+    {
+        var outcome = await grains.Consultation(id).DifferenceSinceVerdict(caller, centre, cancellation);
+        return outcome.ToResult(sections => new SinceVerdictResponse([
+            .. sections.Select(SectionDifferenceResponse.From),
+        ]));
+    }
 
     private static async Task<ApiResult<AmendmentShownResponse>> Propose(
         ConsultationId id,
@@ -187,10 +172,11 @@ internal static class DiscussionEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).AcceptAmendment(write.Command, number, cancellation)).ToResult(
-            AmendmentShownResponse.From
-        );
+    )
+    {
+        var outcome = await grains.Consultation(id).AcceptAmendment(write.Command, number, cancellation);
+        return outcome.ToResult(AmendmentShownResponse.From);
+    }
 
     private static async Task<ApiResult<AmendmentShownResponse>> Reject(
         ConsultationId id,
@@ -198,10 +184,13 @@ internal static class DiscussionEndpoints
         Write<ReasonRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            await grains.Consultation(id).RejectAmendment(write.Command, number, write.Body.Reason, cancellation)
-        ).ToResult(AmendmentShownResponse.From);
+    )
+    {
+        var outcome = await grains
+            .Consultation(id)
+            .RejectAmendment(write.Command, number, write.Body.Reason, cancellation);
+        return outcome.ToResult(AmendmentShownResponse.From);
+    }
 
     private static async Task<ApiResult<CommentResponse>> Comment(
         ConsultationId id,
@@ -209,15 +198,13 @@ internal static class DiscussionEndpoints
         Write<CommentRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            await grains
-                .Consultation(id)
-                .Comment(write.Command, number, write.Body.Thread, write.Body.Text, cancellation)
-        ).ToResult(CommentResponse.From) with
-        {
-            Status = StatusCodes.Status201Created,
-        };
+    )
+    {
+        var outcome = await grains
+            .Consultation(id)
+            .Comment(write.Command, number, write.Body.Thread, write.Body.Text, cancellation);
+        return outcome.ToResult(CommentResponse.From) with { Status = StatusCodes.Status201Created };
+    }
 
     private static async Task<ApiResult<ListResponse<CommentResponse>>> Comments(
         ConsultationId id,
@@ -245,8 +232,9 @@ internal static class DiscussionEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).ResolveThread(write.Command, number, cancellation)).ToResult(
-            CommentResponse.From
-        );
+    )
+    {
+        var outcome = await grains.Consultation(id).ResolveThread(write.Command, number, cancellation);
+        return outcome.ToResult(CommentResponse.From);
+    }
 }

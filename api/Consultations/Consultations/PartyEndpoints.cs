@@ -42,10 +42,11 @@ internal sealed class PartyEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).AddParty(write.Command, centre, cancellation)).ToResult(
-            JointResponseResponse.For(write.Command.By)
-        );
+    )
+    {
+        var outcome = await grains.Consultation(id).AddParty(write.Command, centre, cancellation);
+        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+    }
 
     private static async Task<ApiResult<NoContent>> Leave(
         ConsultationId id,
@@ -63,18 +64,20 @@ internal sealed class PartyEndpoints : IEndpoints
         Write<LeadRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).HandOver(write.Command, write.Body.Lead, cancellation)).ToResult(
-            JointResponseResponse.For(write.Command.By)
-        );
+    )
+    {
+        var outcome = await grains.Consultation(id).HandOver(write.Command, write.Body.Lead, cancellation);
+        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+    }
 
     private static async Task<ApiResult<JointResponseResponse>> ChooseSpeakers(
         ConsultationId id,
         Write<SpeakersRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).ChooseSpeakers(write.Command, write.Body.Speakers, cancellation)).ToResult(
-            JointResponseResponse.For(write.Command.By)
-        );
+    )
+    {
+        var outcome = await grains.Consultation(id).ChooseSpeakers(write.Command, write.Body.Speakers, cancellation);
+        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+    }
 }

@@ -110,19 +110,26 @@ internal sealed record ResponseRequest
     public NewResponse ToResponse() =>
         new(Lead, Centres, Language, Quorum.ToQuorum(), HidesVerdicts, [.. Sections.Select(it => it.ToText())])
         {
-            Change =
-                Network is null && Topics is null
-                    ? null
-                    : ConsultationChange.None with
-                    {
-                        Network = Network,
-                        Topics = Topics,
-                    },
+            Change = ToChange(),
             LeadFinishes = LeadFinishes,
             OpensConsultation = LeadFinishes,
             Asks = LeadFinishes,
             WaitsForReview = LeadFinishes,
         };
+
+    private ConsultationChange? ToChange()
+    {
+        if (Network is null && Topics is null)
+        {
+            return null;
+        }
+
+        return ConsultationChange.None with
+        {
+            Network = Network,
+            Topics = Topics,
+        };
+    }
 }
 
 /// <summary>A reason.</summary>

@@ -11,36 +11,26 @@ namespace NetworkBackend.Api.Consultations;
 
 internal sealed class SubmissionEndpoints : IEndpoints
 {
+    // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/consultations").Under(ConsultationEndpoints.Chapter);
         group.MapMethods("/{id}/response/findings", Endpoints.Read, Findings).Is(ConsultationOperations.ListFindings);
         group.MapPost("/{id}/response/findings/{finding}/confirm", Confirm).Is(ConsultationOperations.ConfirmFinding);
-        group
-            .MapMethods("/{id}/response/export.md", Endpoints.Read, new Export(ResponseFormat.Markdown).Give)
-            .Is(ConsultationOperations.ExportMarkdown)
+        group.MapMethods("/{id}/response/export.md", Endpoints.Read, new Export(ResponseFormat.Markdown).Give).Is(ConsultationOperations.ExportMarkdown)
             .AnswersFile(DocumentTypes.Markdown);
-        group
-            .MapMethods("/{id}/response/export.html", Endpoints.Read, new Export(ResponseFormat.Html).Give)
-            .Is(ConsultationOperations.ExportHtml)
+        group.MapMethods("/{id}/response/export.html", Endpoints.Read, new Export(ResponseFormat.Html).Give).Is(ConsultationOperations.ExportHtml)
             .AnswersFile(DocumentTypes.Html);
-        group
-            .MapMethods("/{id}/response/export.docx", Endpoints.Read, new Export(ResponseFormat.Docx).Give)
-            .Is(ConsultationOperations.ExportDocx)
+        group.MapMethods("/{id}/response/export.docx", Endpoints.Read, new Export(ResponseFormat.Docx).Give).Is(ConsultationOperations.ExportDocx)
             .AnswersFile(DocumentTypes.Docx);
         group.MapPost("/{id}/response/submit", Submit).Is(ConsultationOperations.SubmitResponse);
         group.MapMethods("/{id}/submission", Endpoints.Read, Submission).Is(ConsultationOperations.GetSubmission);
         group.MapPatch("/{id}/submission", Change).Is(ConsultationOperations.ChangeSubmission);
-        group
-            .MapMethods("/{id}/submission/file", Endpoints.Read, SubmittedFile)
-            .Is(ConsultationOperations.GetSubmittedFile)
+        group.MapMethods("/{id}/submission/file", Endpoints.Read, SubmittedFile).Is(ConsultationOperations.GetSubmittedFile)
             .AnswersFile(DocumentTypes.Docx, DocumentTypes.Html, DocumentTypes.Markdown);
         group.MapPut("/{id}/submission/outcome", RecordOutcome).Is(ConsultationOperations.RecordOutcome);
-        routes
-            .V1.MapGroup("/submissions")
-            .Under(ConsultationEndpoints.Chapter)
-            .MapMethods("/{sha256}", Endpoints.Read, OfFile)
-            .Is(ConsultationOperations.FindSubmission);
+        routes.V1.MapGroup("/submissions").Under(ConsultationEndpoints.Chapter)
+            .MapMethods("/{sha256}", Endpoints.Read, OfFile).Is(ConsultationOperations.FindSubmission);
     }
 
     private static async Task<ApiResult<ListResponse<FindingResponse>>> Findings(
@@ -59,13 +49,16 @@ internal sealed class SubmissionEndpoints : IEndpoints
         var outcome = await grains
             .Consultation(id)
             .Findings(caller, filter.Confirmed, after, filter.Page.Fetch, cancellation);
-        return outcome.Succeeded
-            ? filter.Page.Of(
-                outcome.Value,
-                it => it.Number.ToString(CultureInfo.InvariantCulture),
-                FindingResponse.From
-            )
-            : outcome.Refusal.ToProblem();
+        if (!outcome.Succeeded)
+        {
+            return outcome.Refusal.ToProblem();
+        }
+
+        return filter.Page.Of(
+            outcome.Value,
+            it => it.Number.ToString(CultureInfo.InvariantCulture),
+            FindingResponse.From
+        );
     }
 
     private static async Task<ApiResult<FindingResponse>> Confirm(
@@ -74,34 +67,37 @@ internal sealed class SubmissionEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).ConfirmFinding(write.Command, finding, cancellation)).ToResult(
-            FindingResponse.From
-        );
+    )
+    {
+        var outcome = await grains.Consultation(id).ConfirmFinding(write.Command, finding, cancellation);
+        return outcome.ToResult(FindingResponse.From);
+    }
 
     private static async Task<ApiResult<SubmissionResponse>> Submit(
         ConsultationId id,
         Write<SubmissionRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).Submit(write.Command, write.Body.ToSubmission(), cancellation)).ToResult(
-            SubmissionResponse.From
-        ) with
+    )
+    {
+        var outcome = await grains.Consultation(id).Submit(write.Command, write.Body.ToSubmission(), cancellation);
+        return outcome.ToResult(SubmissionResponse.From) with
         {
             Status = StatusCodes.Status201Created,
             Location = $"/v1/consultations/{id}/submission",
         };
+    }
 
     private static async Task<ApiResult<SubmissionResponse>> Submission(
         ConsultationId id,
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Consultation(id).Submission(caller.ForResponses(), cancellation)).ToResult(
-            SubmissionResponse.From
-        );
+    )
+    {
+        var outcome = await grains.Consultation(id).Submission(caller.ForResponses(), cancellation);
+        return outcome.ToResult(SubmissionResponse.From);
+    }
 
     private static async Task<FileResult> SubmittedFile(
         ConsultationId id,
@@ -116,40 +112,30 @@ internal sealed class SubmissionEndpoints : IEndpoints
         IGrainFactory grains,
         TimeProvider clock,
         CancellationToken cancellation
-    ) =>
-        (
-            await grains
-                .Consultation(id)
-                .ChangeSubmission(
-                    write.Command with
-                    {
-                        Expected = null,
-                    },
-                    write.Command.Expected,
-                    write.Body.ToChange(clock.GetUtcNow()),
-                    cancellation
-                )
-        ).ToResult(SubmissionResponse.From, "full");
+    )
+    {
+        var command = write.Command with { Expected = null };
+        var change = write.Body.ToChange(clock.GetUtcNow());
+        var outcome = await grains
+            .Consultation(id)
+            .ChangeSubmission(command, write.Command.Expected, change, cancellation);
+        return outcome.ToResult(SubmissionResponse.From, "full");
+    }
 
     private static async Task<ApiResult<SubmissionResponse>> RecordOutcome(
         ConsultationId id,
         Write<OutcomeRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            await grains
-                .Consultation(id)
-                .RecordOutcome(
-                    write.Command with
-                    {
-                        Expected = null,
-                    },
-                    write.Command.Expected,
-                    [.. write.Body.Points.Select(it => it.ToPoint())],
-                    cancellation
-                )
-        ).ToResult(SubmissionResponse.From, "full");
+    )
+    {
+        var command = write.Command with { Expected = null };
+        var points = write.Body.Points.Select(it => it.ToPoint());
+        var outcome = await grains
+            .Consultation(id)
+            .RecordOutcome(command, write.Command.Expected, [.. points], cancellation);
+        return outcome.ToResult(SubmissionResponse.From, "full");
+    }
 
     private static async Task<ApiResult<SubmissionResponse>> OfFile(
         FileHash sha256,

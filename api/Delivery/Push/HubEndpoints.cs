@@ -30,7 +30,7 @@ internal sealed class HubEndpoints : IEndpoints
     /// <summary>The maximum size of a delivery in bytes, the same as for a polled source.</summary>
     private const int LargestDelivery = 5 * 1024 * 1024;
 
-    private static readonly TimeSpan unspokenLease = TimeSpan.FromDays(1);
+    private static readonly TimeSpan defaultLease = TimeSpan.FromDays(1);
 
     private static Problem NotAsked { get; } =
         new(404, "hub.not_asked", "This server did not request a subscription for this URL and topic.");
@@ -53,7 +53,7 @@ internal sealed class HubEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         routes
-            .Files.MapPost(Path, Ask)
+            .Files.MapPost(Path, Subscribe)
             .Is(HubOperations.AskHub)
             .Under(Chapter)
             .WithMetadata(
@@ -62,7 +62,7 @@ internal sealed class HubEndpoints : IEndpoints
             );
         var callbacks = routes.Callbacks.MapGroup($"{Path}/callbacks").Under(Chapter);
         callbacks
-            .MapMethods("/{source}/{token}", Endpoints.Read, Answer)
+            .MapMethods("/{source}/{token}", Endpoints.Read, ConfirmIntent)
             .Is(HubOperations.AnswerHub)
             .AnswersFile("text/plain; charset=utf-8")
             .WithMetadata(
@@ -77,7 +77,7 @@ internal sealed class HubEndpoints : IEndpoints
                 new QueryParameter("hub.lease_seconds", "For how long the hub will tell.", typeof(string))
             );
         callbacks
-            .MapPost("/{source}/{token}", Hear)
+            .MapPost("/{source}/{token}", Receive)
             .Is(HubOperations.HearHub)
             .WithMetadata(
                 new DescribedBody("*/*", typeof(Stream)),
@@ -86,32 +86,35 @@ internal sealed class HubEndpoints : IEndpoints
     }
 
     /// <summary>Confirms a subscription that this installation requested, by returning the challenge.</summary>
-    private static async Task<IResult> Answer(string source, string token, HttpContext http, IGrainFactory grains)
+    private static async Task<IResult> ConfirmIntent(
+        string source,
+        string token,
+        HttpContext http,
+        IGrainFactory grains
+    )
     {
         var query = http.Request.Query;
         var mode = query["hub.mode"].ToString();
         var topic = query["hub.topic"].ToString();
         var challenge = query["hub.challenge"].ToString();
-        var lease = long.TryParse(
-            query["hub.lease_seconds"],
-            NumberStyles.None,
-            CultureInfo.InvariantCulture,
-            out var seconds
-        )
+        var leaseSeconds = query["hub.lease_seconds"];
+        var lease = long.TryParse(leaseSeconds, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
             ? TimeSpan.FromSeconds(Math.Min(seconds, LongestLease))
-            : unspokenLease;
-        return
-            SourceId.TryFrom(source, out var id)
-            && await grains.Source(id).AnswerHub(new(token, mode, topic, lease), http.RequestAborted)
-            ? Results.Text(challenge, "text/plain", Encoding.UTF8)
-            : NotAsked;
+            : defaultLease;
+        if (!SourceId.TryFrom(source, out var id))
+        {
+            return NotAsked;
+        }
+
+        var wasRequested = await grains.Source(id).AnswerHub(new(token, mode, topic, lease), http.RequestAborted);
+        return wasRequested ? Results.Text(challenge, "text/plain", Encoding.UTF8) : NotAsked;
     }
 
     /// <summary>
     /// Receives a delivery from a hub. It is processed after the response (WebSub, section 7). An invalid signature is ignored, with a successful response
     /// (section 7.1).
     /// </summary>
-    private static async Task<IResult> Hear(string source, string token, HttpContext http, IGrainFactory grains)
+    private static async Task<IResult> Receive(string source, string token, HttpContext http, IGrainFactory grains)
     {
         // The body of an unknown subscription is not read.
         if (!SourceId.TryFrom(source, out var id) || !await grains.Source(id).Awaits(token, http.RequestAborted))
@@ -153,7 +156,7 @@ internal sealed class HubEndpoints : IEndpoints
     }
 
     /// <summary>Accepts a request for a subscription. Whether the subscriber sent it is verified afterwards.</summary>
-    private static async Task<IResult> Ask(HubForm form, Topics topics, IGrainFactory grains, HttpContext http)
+    private static async Task<IResult> Subscribe(HubForm form, Topics topics, IGrainFactory grains, HttpContext http)
     {
         // A topic with another host name than the request's is not a document of this installation.
         if (
@@ -164,13 +167,12 @@ internal sealed class HubEndpoints : IEndpoints
             return Topics.NotHere;
         }
 
-        return await grains
+        var isAccepted = await grains
             .Topic(topic.Address)
             .Ask(
                 new(topic.Address, topic.Feed, form.Callback, form.Subscribes, form.Lease, form.Secret),
                 http.RequestAborted
-            )
-            ? Results.StatusCode(StatusCodes.Status202Accepted)
-            : TooMany;
+            );
+        return isAccepted ? Results.StatusCode(StatusCodes.Status202Accepted) : TooMany;
     }
 }

@@ -65,22 +65,39 @@ internal sealed record HubForm(string Topic, string Callback, bool Subscribes, T
         var callback = One(form, "hub.callback");
         var lease = One(form, "hub.lease_seconds");
         var secret = One(form, "hub.secret");
+        if (mode is not ("subscribe" or "unsubscribe"))
+        {
+            return Refused(NoMode);
+        }
+
+        if (topic is null || topic.Length > LongestAddress)
+        {
+            return Refused(Topics.NotHere);
+        }
+
+        if (callback is null || !IsAddress(callback))
+        {
+            return Refused(NoCallback);
+        }
+
+        var subscribes = mode == "subscribe";
         long seconds = 0;
-        return mode is not ("subscribe" or "unsubscribe") ? Refused(NoMode)
-            : topic is null || topic.Length > LongestAddress ? Refused(Topics.NotHere)
-            : callback is null || !IsAddress(callback) ? Refused(NoCallback)
-            : mode == "subscribe"
-            && lease is not null
-            && (!long.TryParse(lease, NumberStyles.None, CultureInfo.InvariantCulture, out seconds) || seconds == 0)
-                ? Refused(NoLease)
-            : secret is not null && Encoding.UTF8.GetByteCount(secret) >= SecretEnds ? Refused(NoSecret)
-            : new(
-                topic,
-                callback,
-                mode == "subscribe",
-                lease is null ? null : TimeSpan.FromSeconds(Math.Min(seconds, int.MaxValue)),
-                secret
-            );
+        if (subscribes && lease is not null)
+        {
+            var isNumber = long.TryParse(lease, NumberStyles.None, CultureInfo.InvariantCulture, out seconds);
+            if (!isNumber || seconds == 0)
+            {
+                return Refused(NoLease);
+            }
+        }
+
+        if (secret is not null && Encoding.UTF8.GetByteCount(secret) >= SecretEnds)
+        {
+            return Refused(NoSecret);
+        }
+
+        TimeSpan? duration = lease is null ? null : TimeSpan.FromSeconds(Math.Min(seconds, int.MaxValue));
+        return new(topic, callback, subscribes, duration, secret);
     }
 
     private static HubForm Refused(Problem problem) =>

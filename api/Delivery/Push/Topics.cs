@@ -73,10 +73,14 @@ internal sealed class Topics(FeedFiles files, SelectionContexts contexts) : ISin
             !Uri.TryCreate(address, UriKind.Absolute, out var uri)
             || uri is not { Scheme: "http" or "https", Fragment: "" }
             || !uri.AbsolutePath.StartsWith(Prefix, StringComparison.Ordinal)
-            || FeedFormat.Subscribable.FirstOrDefault(it => $".{it.Extension}" == Path.GetExtension(uri.AbsolutePath))
-                is not { } format
-            || SelectedList.Read(address).List is not { } selected
         )
+        {
+            return null;
+        }
+
+        var extension = Path.GetExtension(uri.AbsolutePath);
+        var format = FeedFormat.Subscribable.FirstOrDefault(it => $".{it.Extension}" == extension);
+        if (format is null || SelectedList.Read(address).List is not { } selected)
         {
             return null;
         }

@@ -94,12 +94,16 @@ internal sealed class WebhookEndpoints : IEndpoints
         SelectionContexts contexts,
         IGrainFactory grains,
         HttpContext http
-    ) =>
-        await Unknown(write.Body.Selection, contexts, grains, http) is { } problem
-            ? problem
-            : (
-                await grains.Webhook(webhook).Change(write.Command, write.Body.ToChange(), http.RequestAborted)
-            ).ToResult(WebhookResponse.From);
+    )
+    {
+        if (await Unknown(write.Body.Selection, contexts, grains, http) is { } problem)
+        {
+            return problem;
+        }
+
+        var outcome = await grains.Webhook(webhook).Change(write.Command, write.Body.ToChange(), http.RequestAborted);
+        return outcome.ToResult(WebhookResponse.From);
+    }
 
     private static async Task<ApiResult<NoContent>> Remove(
         WebhookId webhook,
@@ -161,20 +165,22 @@ internal sealed class WebhookEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Webhook(webhook).Replay(write.Command.By, delivery, cancellation)).ToResult(
-            DeliveryResponse.From
-        );
+    )
+    {
+        var outcome = await grains.Webhook(webhook).Replay(write.Command.By, delivery, cancellation);
+        return outcome.ToResult(DeliveryResponse.From);
+    }
 
     private static async Task<ApiResult<WebhookResponse>> ReplaySince(
         WebhookId webhook,
         Write<ReplayRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Webhook(webhook).ReplaySince(write.Command.By, write.Body.Since, cancellation)).ToResult(
-            WebhookResponse.From
-        );
+    )
+    {
+        var outcome = await grains.Webhook(webhook).ReplaySince(write.Command.By, write.Body.Since, cancellation);
+        return outcome.ToResult(WebhookResponse.From);
+    }
 
     /// <summary>Refuses a selection that its feed would refuse for a misspelt name. The webhook would otherwise stay silent.</summary>
     private static async Task<Problem?> Unknown(
@@ -190,12 +196,13 @@ internal sealed class WebhookEndpoints : IEndpoints
         }
 
         var invalid = Explanations.Problem("webhook.selection_invalid");
-        return list.Feed is { } feed && !await grains.FeedQueries.MayRead(Caller.Public, feed, http.RequestAborted)
-            ? invalid with
-            {
-                Detail = $"There is no feed `{feed}`. `/feeds.opml` lists all.",
-            }
-            : SelectionContexts.Unknown(selection, await contexts.Of(selection, http), _ => invalid);
+        if (list.Feed is { } feed && !await grains.FeedQueries.MayRead(Caller.Public, feed, http.RequestAborted))
+        {
+            return invalid with { Detail = $"There is no feed `{feed}`. `/feeds.opml` lists all." };
+        }
+
+        var at = await contexts.Of(selection, http);
+        return SelectionContexts.Unknown(selection, at, _ => invalid);
     }
 
     /// <summary>A repeated request whose secret is no longer valid returns a problem, instead of a secret that cannot be used.</summary>

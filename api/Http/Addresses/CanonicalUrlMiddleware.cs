@@ -30,13 +30,17 @@ internal sealed class CanonicalUrlMiddleware(RequestDelegate next)
     }
 
     /// <summary>The path of a page without its trailing slash; null for API clients, which get a 404.</summary>
-    private static string? PageWithoutSlash(HttpRequest request) =>
-        (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))
-        && !request.Path.StartsWithSegments("/v1", StringComparison.OrdinalIgnoreCase)
-        && request.Path.Value!.TrimEnd('/') is { Length: > 0 } path
-        && IsPlain(path)
-            ? path
-            : null;
+    private static string? PageWithoutSlash(HttpRequest request)
+    {
+        var isRead = HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method);
+        if (!isRead || request.Path.StartsWithSegments("/v1", StringComparison.OrdinalIgnoreCase))
+        {
+            return null;
+        }
+
+        var path = request.Path.Value!.TrimEnd('/');
+        return path.Length > 0 && IsPlain(path) ? path : null;
+    }
 
     internal static bool IsPlain(string? path) =>
         path is null or "" or "/"
@@ -74,14 +78,16 @@ internal sealed class PathCaseMiddleware(RequestDelegate next)
 /// <summary>Returns 406 if the client does not accept JSON and the endpoint has nothing else.</summary>
 internal sealed class ContentNegotiationMiddleware(RequestDelegate next)
 {
-    public Task InvokeAsync(HttpContext http) =>
-        http.Request.Headers.Accept.Count == 0
-        || http.GetEndpoint()?.Metadata.GetMetadata<Operation>() is null
-        || TakesJson(http.Request)
-        || IsFile(http)
-        || TakesOnlyPossibleBody(http)
-            ? next(http)
-            : GatewayProblems.NotAcceptable.ExecuteAsync(http);
+    public Task InvokeAsync(HttpContext http)
+    {
+        var isAcceptable =
+            http.Request.Headers.Accept.Count == 0
+            || http.GetEndpoint()?.Metadata.GetMetadata<Operation>() is null
+            || TakesJson(http.Request)
+            || IsFile(http)
+            || TakesOnlyPossibleBody(http);
+        return isAcceptable ? next(http) : GatewayProblems.NotAcceptable.ExecuteAsync(http);
+    }
 
     internal static bool TakesJson(HttpRequest request)
     {
@@ -91,19 +97,24 @@ internal sealed class ContentNegotiationMiddleware(RequestDelegate next)
             return true;
         }
 
-        // The most specific media range decides (RFC 9110, 12.5.1). An invalid header is ignored.
-        return !MediaTypeHeaderValue.TryParseList(accept, out var ranges)
-            || ranges
-                .Where(Matches)
-                .OrderByDescending(range =>
-                    range.MatchesAllTypes ? 0
-                    : range.MatchesAllSubTypes ? 1
-                    : 2
-                )
-                .FirstOrDefault()
-                is { } best
-                && best.Quality != 0;
+        // An invalid header is ignored.
+        if (!MediaTypeHeaderValue.TryParseList(accept, out var ranges))
+        {
+            return true;
+        }
+
+        // The most specific media range decides (RFC 9110, 12.5.1).
+        var best = ranges.Where(Matches).OrderByDescending(Specificity).FirstOrDefault();
+        return best is not null && best.Quality != 0;
     }
+
+    private static int Specificity(MediaTypeHeaderValue range) =>
+        range switch
+        {
+            { MatchesAllTypes: true } => 0,
+            { MatchesAllSubTypes: true } => 1,
+            _ => 2,
+        };
 
     /// <summary>
     /// True for endpoints that return a file. Its path names the format, and clients request feeds, calendars and figures with many media types

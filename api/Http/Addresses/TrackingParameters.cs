@@ -63,9 +63,12 @@ internal static class TrackingParameters
         query = query.Replace("&amp;", "&", StringComparison.Ordinal);
         var all = query[1..].Split('&');
         var kept = all.Where(it => !Is(it.Split('=', 2)[0])).ToArray();
-        return kept.Length == all.Length ? query
-            : kept.All(it => it.Length == 0) ? ""
-            : $"?{string.Join('&', kept)}";
+        if (kept.Length == all.Length)
+        {
+            return query;
+        }
+
+        return kept.All(it => it.Length == 0) ? "" : $"?{string.Join('&', kept)}";
     }
 
     /// <summary>True for the name of such a parameter, as written in the URL.</summary>

@@ -59,9 +59,12 @@ internal sealed record ApiResult<T> : IResult, IPreparable, IEndpointMetadataPro
             http.Response.Headers["Idempotency-Replayed"] = "true";
         }
 
-        return Problem is not null ? Problem.ExecuteAsync(http)
-            : isRead ? Show(http, Value!)
-            : Confirm(http, Value!);
+        if (Problem is not null)
+        {
+            return Problem.ExecuteAsync(http);
+        }
+
+        return isRead ? Show(http, Value!) : Confirm(http, Value!);
     }
 
     public PreparedResponse? Prepare() =>

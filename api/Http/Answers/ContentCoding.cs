@@ -27,10 +27,7 @@ internal static class ContentCodings
                 var part = line.AsSpan()[range].Trim();
                 var semicolon = part.IndexOf(';');
                 var name = semicolon < 0 ? part : part[..semicolon].TrimEnd();
-                var coding =
-                    name.Equals("br", StringComparison.OrdinalIgnoreCase) ? ContentCoding.Brotli
-                    : name.Equals("gzip", StringComparison.OrdinalIgnoreCase) ? ContentCoding.Gzip
-                    : ContentCoding.Identity;
+                var coding = Parse(name);
                 if (coding > best && (semicolon < 0 || !IsZero(part[(semicolon + 1)..])))
                 {
                     best = coding;
@@ -39,6 +36,16 @@ internal static class ContentCodings
         }
 
         return best;
+    }
+
+    private static ContentCoding Parse(ReadOnlySpan<char> name)
+    {
+        if (name.Equals("br", StringComparison.OrdinalIgnoreCase))
+        {
+            return ContentCoding.Brotli;
+        }
+
+        return name.Equals("gzip", StringComparison.OrdinalIgnoreCase) ? ContentCoding.Gzip : ContentCoding.Identity;
     }
 
     public static string? Name(ContentCoding coding) =>

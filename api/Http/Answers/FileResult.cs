@@ -32,22 +32,32 @@ internal sealed record FileResult(byte[] Content, string MediaType, string Name,
 
         SecurityHeaders.WriteForDocument(http);
         http.Response.Headers.ContentDisposition = Disposition();
-        return new Representation(Content, MediaType, Tag).Serve(
-            http,
-            IsSensitive ? "no-store"
-                : http.HasCredential() ? "private, no-cache"
-                : "public, no-cache"
-        );
+        return new Representation(Content, MediaType, Tag).Serve(http, CacheControl(http));
     }
 
-    public PreparedResponse? Prepare() =>
-        Problem is not null || IsSensitive
-            ? null
-            : new(new Representation(Content, MediaType, Tag))
-            {
-                WritePolicy = SecurityHeaders.WriteForDocument,
-                Disposition = Disposition(),
-            };
+    public PreparedResponse? Prepare()
+    {
+        if (Problem is not null || IsSensitive)
+        {
+            return null;
+        }
+
+        return new(new Representation(Content, MediaType, Tag))
+        {
+            WritePolicy = SecurityHeaders.WriteForDocument,
+            Disposition = Disposition(),
+        };
+    }
+
+    private string CacheControl(HttpContext http)
+    {
+        if (IsSensitive)
+        {
+            return "no-store";
+        }
+
+        return http.HasCredential() ? "private, no-cache" : "public, no-cache";
+    }
 
     private string Disposition()
     {

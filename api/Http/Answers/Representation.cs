@@ -39,15 +39,9 @@ internal sealed class Representation(
         headers.CacheControl = cacheControl;
         headers.Vary = Vary;
         headers.LastModified = LastModified?.Header ?? default;
-        var had = request.IfNoneMatch is { Count: > 0 } have
-            ? variant.Is(have)
-                ? variant.Tag
-                : tag.Named(have)
-            : IsAsOf(request.IfModifiedSince)
-                ? variant.Tag
-                : default;
-        headers.ETag = had.Count > 0 ? had : variant.Tag; // a 304 names the client's version, which may have another coding
-        if (had.Count > 0)
+        var matched = MatchedTag(request, variant);
+        headers.ETag = matched.Count > 0 ? matched : variant.Tag; // a 304 names the client's version, which may have another coding
+        if (matched.Count > 0)
         {
             response.StatusCode = StatusCodes.Status304NotModified;
             return Task.CompletedTask;
@@ -64,20 +58,36 @@ internal sealed class Representation(
         return ClientTimeouts.Send(http, variant.Body);
     }
 
+    /// <summary>The tag of the client's copy if that is current; otherwise empty.</summary>
+    private StringValues MatchedTag(IHeaderDictionary request, Variant variant)
+    {
+        if (request.IfNoneMatch is { Count: > 0 } ifNoneMatch)
+        {
+            return variant.Is(ifNoneMatch) ? variant.Tag : tag.Named(ifNoneMatch);
+        }
+
+        return IsAsOf(request.IfModifiedSince) ? variant.Tag : default;
+    }
+
     /// <summary>
     /// Compares <c>If-Modified-Since</c>, which counts only without an <c>ETag</c> (RFC 9110, 13.1.3), in any of the three date formats (5.6.7).
     /// </summary>
     private bool IsAsOf(StringValues ifModifiedSince) => LastModified?.Matches(ifModifiedSince) == true;
 
-    private Variant Choose(ContentCoding coding) =>
-        body.Length < ContentCodings.Smallest
-            ? plain
-            : coding switch
-            {
-                ContentCoding.Brotli => brotli ??= Pack(coding),
-                ContentCoding.Gzip => gzip ??= Pack(coding),
-                _ => plain,
-            };
+    private Variant Choose(ContentCoding coding)
+    {
+        if (body.Length < ContentCodings.Smallest)
+        {
+            return plain;
+        }
+
+        return coding switch
+        {
+            ContentCoding.Brotli => brotli ??= Pack(coding),
+            ContentCoding.Gzip => gzip ??= Pack(coding),
+            _ => plain,
+        };
+    }
 
     private Variant Pack(ContentCoding coding) =>
         new(ContentCodings.Pack(body, coding, level), ContentCodings.Name(coding), tag);

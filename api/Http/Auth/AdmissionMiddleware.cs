@@ -22,9 +22,13 @@ internal sealed class AdmissionMiddleware(
         var slot = limiter.For(http);
         try
         {
-            var problem = LimitAnonymous(http)
-                ?? LimitFailures(http)
-                ?? (await slot.Take() ? await Authenticate(http) ?? CheckPermission(http) : GatewayProblems.Overloaded);
+            var problem = LimitAnonymous(http) ?? LimitFailures(http);
+            if (problem is null && !await slot.Take())
+            {
+                problem = GatewayProblems.Overloaded;
+            }
+
+            problem ??= await Authenticate(http) ?? CheckPermission(http);
             await (problem?.ExecuteAsync(http) ?? next(http));
         }
         finally
@@ -63,7 +67,8 @@ internal sealed class AdmissionMiddleware(
         var (caller, problem) = await credentials.Authenticate(http.Request.Headers, http.RequestAborted);
         if (caller is { IsOldSession: true } && http.GetEndpoint()?.Metadata.GetMetadata<ForPeople>() is null)
         {
-            (caller, problem) = (null, GatewayProblems.AuthInvalid);
+            caller = null;
+            problem = GatewayProblems.AuthInvalid;
         }
 
         if (caller is not null)
@@ -72,10 +77,15 @@ internal sealed class AdmissionMiddleware(
             return Spend(http);
         }
 
-        // Only failed authentications count here, so clients with a valid credential are not slowed down by others at the same IP address. At the desk, people
-        // with an expired session see the sign-in page.
-        return (problem!.Status == StatusCodes.Status401Unauthorized ? CountFailure(http) : Spend(http))
-            ?? (http.GetEndpoint()?.Metadata.GetMetadata<ForPeople>() is null ? problem : null);
+        // Only failed authentications count here, so clients with a valid credential are not slowed down by others at the same IP address.
+        var overLimit = problem!.Status == StatusCodes.Status401Unauthorized ? CountFailure(http) : Spend(http);
+        if (overLimit is not null)
+        {
+            return overLimit;
+        }
+
+        // At the desk, people with an expired session see the sign-in page.
+        return http.GetEndpoint()?.Metadata.GetMetadata<ForPeople>() is null ? problem : null;
     }
 
     private Problem? Spend(HttpContext http)

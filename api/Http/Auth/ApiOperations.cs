@@ -16,7 +16,7 @@ internal sealed class ApiOperations(IEnumerable<Operation> all)
 
     /// <summary>The permissions that a credential of this role can be limited to: those of all operations that its holder may call.</summary>
     public IReadOnlyList<string> PermissionsOf(Role role) => permissions.GetOrAdd(
-        role, of => Of(All.Where(it => it.Access.Allows(of, isOwn: true) || (it.Access.Oneself && of > Role.None))));
+        role, holder => Of(All.Where(it => it.Access.Allows(holder, isOwn: true) || (it.Access.Oneself && holder > Role.None))));
 
     private static ImmutableArray<string> Of(IEnumerable<Operation> operations) =>
         [.. operations.SelectMany(it => new[] { it.Permission, it.PermissionForMore }).OfType<string>().Distinct().Order(StringComparer.Ordinal)];

@@ -63,9 +63,17 @@ internal sealed class Credentials(IGrainFactory grains, TokenReader tokens, ApiO
         }
 
         var outcome = await grains.ApiKey(key).Authenticate(text, cancellation);
-        return !outcome.Succeeded ? (null, outcome.Refusal.ToProblem())
-            : actingFor is { } chosen && chosen != outcome.Value.Organisation ? (null, TokenCallers.NotActingFor)
-            : (outcome.Value, null);
+        if (!outcome.Succeeded)
+        {
+            return (null, outcome.Refusal.ToProblem());
+        }
+
+        if (actingFor is { } chosen && chosen != outcome.Value.Organisation)
+        {
+            return (null, TokenCallers.NotActingFor);
+        }
+
+        return (outcome.Value, null);
     }
 
     /// <summary>Reads the organisation that a person with several roles wants to act for.</summary>

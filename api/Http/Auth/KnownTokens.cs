@@ -17,8 +17,11 @@ internal sealed class KnownTokens(int generation = 10_000)
     /// <summary>The number of hashes.</summary>
     internal int Count => newer.Count + older.Count;
 
-    public bool Contains(string token) =>
-        HashOf(token) is var hash && (newer.ContainsKey(hash) || older.ContainsKey(hash));
+    public bool Contains(string token)
+    {
+        var hash = HashOf(token);
+        return newer.ContainsKey(hash) || older.ContainsKey(hash);
+    }
 
     /// <summary>Records whether a credential was valid.</summary>
     public void Remember(string token, bool isValid)

@@ -9,36 +9,12 @@ namespace NetworkBackend.Api.Http.Bodies;
 internal static class AnnotationRules
 {
     public static string? Error(JsonElement value, Type type, object attribute) =>
-        attribute switch
+        value.ValueKind switch
         {
-            MaxLengthAttribute most when value.ValueKind == JsonValueKind.Array => value.GetArrayLength() > most.Length
-                ? $"must have at most {most.Length} elements"
-                : null,
-            MinLengthAttribute least when value.ValueKind == JsonValueKind.Array => value.GetArrayLength()
-            < least.Length
-                ? $"must have at least {least.Length} elements"
-                : null,
-            StringLengthAttribute length when value.ValueKind == JsonValueKind.String => LengthError(
-                value.GetString()!,
-                length.MinimumLength,
-                length.MaximumLength
-            ),
-            RangeAttribute range when value.ValueKind == JsonValueKind.Number => IsWithin(range, value.GetDouble())
-                ? null
-                : $"must be from {range.Minimum} to {range.Maximum}",
-            DistinctAttribute when value.ValueKind == JsonValueKind.Array => Repeats(value)
-                ? "must not repeat an element"
-                : null,
-            RegularExpressionAttribute pattern when value.ValueKind == JsonValueKind.String => Fits(
-                value.GetString()!,
-                pattern
-            )
-                ? null
-                : pattern.ErrorMessage
-                    ?? (pattern is TimeInNorwayAttribute ? pattern.FormatErrorMessage("") : "has the wrong format"),
-            OneOfAttribute words when value.ValueKind == JsonValueKind.String => words.IsValid(value.GetString())
-                ? null
-                : words.FormatErrorMessage(type.Name),
+            JsonValueKind.Array => ArrayError(value, attribute),
+            JsonValueKind.String => StringError(value, type, attribute),
+            JsonValueKind.Number when attribute is RangeAttribute range && !IsWithin(range, value.GetDouble()) =>
+                $"must be from {range.Minimum} to {range.Maximum}",
             _ => null,
         };
 
@@ -47,11 +23,44 @@ internal static class AnnotationRules
         number >= Convert.ToDouble(range.Minimum, CultureInfo.InvariantCulture)
         && number <= Convert.ToDouble(range.Maximum, CultureInfo.InvariantCulture);
 
-    public static string? LengthError(string text, int shortest, int longest) =>
-        text.Length < shortest ? $"must have at least {shortest} characters"
-        : text.Length > longest ? $"must have at most {longest} characters"
-        : shortest > 0 && string.IsNullOrWhiteSpace(text) ? "must not be blank"
-        : null;
+    public static string? LengthError(string text, int shortest, int longest)
+    {
+        if (text.Length < shortest)
+        {
+            return $"must have at least {shortest} characters";
+        }
+
+        if (text.Length > longest)
+        {
+            return $"must have at most {longest} characters";
+        }
+
+        return shortest > 0 && string.IsNullOrWhiteSpace(text) ? "must not be blank" : null;
+    }
+
+    private static string? ArrayError(JsonElement value, object attribute) =>
+        attribute switch
+        {
+            MaxLengthAttribute max when value.GetArrayLength() > max.Length =>
+                $"must have at most {max.Length} elements",
+            MinLengthAttribute min when value.GetArrayLength() < min.Length =>
+                $"must have at least {min.Length} elements",
+            DistinctAttribute when Repeats(value) => "must not repeat an element",
+            _ => null,
+        };
+
+    private static string? StringError(JsonElement value, Type type, object attribute) =>
+        attribute switch
+        {
+            StringLengthAttribute length => LengthError(value.GetString()!, length.MinimumLength, length.MaximumLength),
+            RegularExpressionAttribute pattern when !Fits(value.GetString()!, pattern) => MessageOf(pattern),
+            OneOfAttribute words when !words.IsValid(value.GetString()) => words.FormatErrorMessage(type.Name),
+            _ => null,
+        };
+
+    private static string MessageOf(RegularExpressionAttribute pattern) =>
+        pattern.ErrorMessage
+        ?? (pattern is TimeInNorwayAttribute ? pattern.FormatErrorMessage("") : "has the wrong format");
 
     private static bool Repeats(JsonElement list)
     {

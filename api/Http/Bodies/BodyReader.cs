@@ -40,7 +40,7 @@ internal static class BodyReader
         int largest = Largest
     )
     {
-        if (Refused(request, isRight, wrong, largest) is { } problem)
+        if (CheckHeaders(request, isRight, wrong, largest) is { } problem)
         {
             return ([], problem);
         }
@@ -64,13 +64,25 @@ internal static class BodyReader
     }
 
     /// <summary>Checks the headers before the body is read.</summary>
-    private static Problem? Refused(HttpRequest request, Func<HttpRequest, bool> isRight, Problem wrong, int largest)
+    private static Problem? CheckHeaders(
+        HttpRequest request,
+        Func<HttpRequest, bool> isRight,
+        Problem wrong,
+        int largest
+    )
     {
+        if (request.ContentLength > largest)
+        {
+            return GatewayProblems.TooLargeFor(largest);
+        }
+
         var coding = request.Headers.ContentEncoding;
-        return request.ContentLength > largest ? GatewayProblems.TooLargeFor(largest)
-            : coding.Count > 0 && coding is not ["identity"] ? GatewayProblems.ContentEncoding
-            : request.ContentLength > 0 && !isRight(request) ? wrong
-            : null;
+        if (coding.Count > 0 && coding is not ["identity"])
+        {
+            return GatewayProblems.ContentEncoding;
+        }
+
+        return request.ContentLength > 0 && !isRight(request) ? wrong : null;
     }
 
     private static bool IsJson(HttpRequest request) =>
@@ -115,10 +127,7 @@ internal static class BodyReader
         while (true)
         {
             var read = await BodyPipe.Read(http, timeout);
-            var problem =
-                read.Buffer.Length > largest ? GatewayProblems.TooLargeFor(largest)
-                : share.Grow(read.Buffer.Length) ? null
-                : GatewayProblems.Overloaded;
+            var problem = Reserve(share, read.Buffer.Length, largest);
             if (problem is not null || read.IsCompleted)
             {
                 var bytes = problem is null ? read.Buffer.ToArray() : [];
@@ -128,6 +137,17 @@ internal static class BodyReader
 
             reader.AdvanceTo(read.Buffer.Start, read.Buffer.End);
         }
+    }
+
+    /// <summary>Reserves memory for the bytes received so far; null if that succeeds.</summary>
+    private static Problem? Reserve(BodyMemoryShare share, long received, int largest)
+    {
+        if (received > largest)
+        {
+            return GatewayProblems.TooLargeFor(largest);
+        }
+
+        return share.Grow(received) ? null : GatewayProblems.Overloaded;
     }
 
     /// <summary>Windows programs begin a file with a byte order mark, which nobody sees. RFC 8259, section 8.1, allows to ignore it.</summary>

@@ -15,7 +15,7 @@ namespace NetworkBackend.Api.Http.Bodies;
 internal sealed class BodyValidator
 {
     /// <summary>How many paths with errors are reported. With that many, a value without an error may still be wrong.</summary>
-    public const int Most = 50;
+    public const int MaxErrors = 50;
 
     /// <summary>Cached, because reading attributes compiles their property setters each time, which costs more than the rest of a request.</summary>
     private static readonly ConcurrentDictionary<ICustomAttributeProvider, object[]> AttributesOf = new();
@@ -49,7 +49,7 @@ internal sealed class BodyValidator
                 break;
             case JsonTypeInfoKind.Enumerable when value.ValueKind == JsonValueKind.Array:
                 var index = 0;
-                foreach (var item in value.EnumerateArray().TakeWhile(_ => errors.Count < Most))
+                foreach (var item in value.EnumerateArray().TakeWhile(_ => errors.Count < MaxErrors))
                 {
                     Element(item, Json.Options.GetTypeInfo(type.ElementType!), $"{path}[{index++}]");
                 }
@@ -128,13 +128,11 @@ internal sealed class BodyValidator
         }
 
         // First, so that a list that is too long is not validated item by item.
-        if (
-            Attributes(property)
-                .OfType<MaxLengthAttribute>()
-                .Select(it => AnnotationRules.Error(value, property.PropertyType, it))
-                .FirstOrDefault() is
-            { } tooLong
-        )
+        var tooLong = Attributes(property)
+            .OfType<MaxLengthAttribute>()
+            .Select(it => AnnotationRules.Error(value, property.PropertyType, it))
+            .FirstOrDefault();
+        if (tooLong is not null)
         {
             Add(path, tooLong);
             return;
@@ -143,7 +141,7 @@ internal sealed class BodyValidator
         var before = errors.Count;
         var type = Nullable.GetUnderlyingType(property.PropertyType) ?? property.PropertyType;
         Value(value, Json.Options.GetTypeInfo(type), path, type.IsAssignableTo(typeof(IMergePatch)));
-        if (errors.Count == before && before < Most && !IsStored(value, path))
+        if (errors.Count == before && before < MaxErrors && !IsStored(value, path))
         {
             Annotations(value, property, path);
         }
@@ -199,7 +197,7 @@ internal sealed class BodyValidator
         {
             errors[path] = there.Contains(error) ? there : there.Add(error);
         }
-        else if (errors.Count < Most)
+        else if (errors.Count < MaxErrors)
         {
             errors[path] = [error];
         }

@@ -8,6 +8,16 @@ namespace NetworkBackend.Api.Http.Bodies;
 /// <summary>Validates a single text, number or boolean.</summary>
 internal static class ValueValidator
 {
+    private static readonly Dictionary<Type, string> typeErrors = new()
+    {
+        [typeof(string)] = "must be a string",
+        [typeof(int)] = "must be a whole number",
+        [typeof(long)] = "must be a whole number",
+        [typeof(bool)] = "must be true or false",
+        [typeof(DateOnly)] = "must be a date, e.g. 2026-05-17",
+        [typeof(DateTimeOffset)] = "must be a time with its offset, e.g. 2026-05-17T12:00:00Z",
+    };
+
     private const string NotUnicode = "is not valid Unicode: it has an unpaired surrogate";
 
     /// <summary>The error, or null.</summary>
@@ -35,7 +45,7 @@ internal static class ValueValidator
 
             if (wanted == typeof(DateTimeOffset) && !HasOffset(text))
             {
-                return Wanted(wanted);
+                return TypeError(wanted);
             }
         }
 
@@ -52,7 +62,7 @@ internal static class ValueValidator
         }
         catch (Exception failure) when (failure is JsonException or FormatException or InvalidOperationException)
         {
-            return Wanted(wanted);
+            return TypeError(wanted);
         }
     }
 
@@ -98,15 +108,23 @@ internal static class ValueValidator
     private static bool HasOffset(string text) =>
         text.EndsWith('Z') || (text.Length > 6 && text[^3] == ':' && text[^6] is '+' or '-');
 
-    private static string Wanted(Type type) =>
-        type == typeof(string) ? "must be a string"
-        : type == typeof(int) || type == typeof(long) ? "must be a whole number"
-        : type == typeof(bool) ? "must be true or false"
-        : type == typeof(DateOnly) ? "must be a date, e.g. 2026-05-17"
-        : type == typeof(DateTimeOffset) ? "must be a time with its offset, e.g. 2026-05-17T12:00:00Z"
-        : type.IsEnum ? $"must be one of {string.Join(", ", EnumNames.All(type))}"
-        : type.GetCustomAttribute<VocabularyAttribute>() is { } vocabulary
-            ? $"must be one of {string.Join(", ", vocabulary.Words)}"
-        : IdFormats.Of(type) is { } form ? $"must be an id: {form.Description}"
-        : "has the wrong format";
+    private static string TypeError(Type type)
+    {
+        if (typeErrors.TryGetValue(type, out var error))
+        {
+            return error;
+        }
+
+        if (type.IsEnum)
+        {
+            return $"must be one of {string.Join(", ", EnumNames.All(type))}";
+        }
+
+        if (type.GetCustomAttribute<VocabularyAttribute>() is { } vocabulary)
+        {
+            return $"must be one of {string.Join(", ", vocabulary.Words)}";
+        }
+
+        return IdFormats.Of(type) is { } form ? $"must be an id: {form.Description}" : "has the wrong format";
+    }
 }

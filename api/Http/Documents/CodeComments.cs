@@ -27,14 +27,17 @@ internal static partial class CodeComments
     private static FrozenDictionary<string, string> Read()
     {
         var file = Path.Combine(AppContext.BaseDirectory, $"{typeof(CodeComments).Assembly.GetName().Name}.xml");
-        return !File.Exists(file)
-            ? FrozenDictionary<string, string>.Empty
-            : (
-                from member in XDocument.Load(file).Descendants("member")
-                let name = member.Attribute("name")!.Value
-                where name[0] is 'T' or 'P' && member.Element("summary") is not null
-                select KeyValuePair.Create(name, Blanks().Replace(Text(member.Element("summary")!), " ").Trim())
-            ).ToFrozenDictionary();
+        if (!File.Exists(file))
+        {
+            return FrozenDictionary<string, string>.Empty;
+        }
+
+        var summaries =
+            from member in XDocument.Load(file).Descendants("member")
+            let name = member.Attribute("name")!.Value
+            where name[0] is 'T' or 'P' && member.Element("summary") is not null
+            select KeyValuePair.Create(name, Blanks().Replace(Text(member.Element("summary")!), " ").Trim());
+        return summaries.ToFrozenDictionary();
     }
 
     /// <summary>The text, with backticks around code.</summary>
@@ -46,7 +49,7 @@ internal static partial class CodeComments
             text.Append(
                 node switch
                 {
-                    XText it => it.Value,
+                    XText plain => plain.Value,
                     XElement { Name.LocalName: "c" } element => $"`{element.Value}`",
                     XElement { Name.LocalName: "see" or "paramref" } element =>
                         $"`{FieldOf(element.FirstAttribute!.Value)}`",

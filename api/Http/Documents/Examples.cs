@@ -49,13 +49,23 @@ internal sealed class Examples(IEnumerable<IExamples> concepts)
     public JsonNode? OfRequest(string operation) => Recorded("requests", operation);
 
     /// <summary>An example of a response. A list has one element.</summary>
-    public JsonNode? Of(Type response) =>
-        _schemas.TryGetValue(response, out var example) ? JsonNode.Parse(example)
-        : response.IsGenericType && response.GetGenericTypeDefinition() == typeof(ListResponse<>)
-            ? Of(response.GetGenericArguments()[0]) is { } element
-                    ? new JsonObject { ["items"] = new JsonArray(element), ["next"] = null }
-                : null
-        : Recorded("responses", response.Name);
+    public JsonNode? Of(Type response)
+    {
+        if (_schemas.TryGetValue(response, out var example))
+        {
+            return JsonNode.Parse(example);
+        }
+
+        var isList = response.IsGenericType && response.GetGenericTypeDefinition() == typeof(ListResponse<>);
+        if (!isList)
+        {
+            return Recorded("responses", response.Name);
+        }
+
+        return Of(response.GetGenericArguments()[0]) is { } element
+            ? new JsonObject { ["items"] = new JsonArray(element), ["next"] = null }
+            : null;
+    }
 
     /// <summary>One request with its own response; null if none is recorded.</summary>
     public RecordedCall? CallOf(string operation) =>

@@ -63,29 +63,23 @@ internal static class OperationRules
 
         operation.Parameters ??= [];
         DescribeIds(operation.Parameters, metadata.OfType<MethodInfo>().Single(), texts);
-        foreach (
-            var parameter in metadata
-                .OfType<QueryParameter>()
-                .Select(Query)
-                .Concat(metadata.OfType<FieldParameter>().Select(it => Header(it.Name, it.Description)))
-                .Concat(
-                    HttpMethods.IsGet(method) ? OfReads(described)
-                    : described.IsProtocol ? []
-                    : OfWrites(described)
-                )
-                .Append(ActingFor)
-        )
+        var parameters = metadata
+            .OfType<QueryParameter>()
+            .Select(Query)
+            .Concat(metadata.OfType<FieldParameter>().Select(it => Header(it.Name, it.Description)))
+            .Concat(OfMethod(method, described))
+            .Append(ActingFor);
+        foreach (var parameter in parameters)
         {
             operation.Parameters.Add(parameter);
         }
 
-        foreach (
-            var parameter in operation
-                .Parameters.OfType<OpenApiParameter>()
-                .Where(it =>
-                    it is { In: ParameterLocation.Path or ParameterLocation.Query, Schema.Enum: null or { Count: 0 } }
-                )
-        )
+        var needingExamples = operation
+            .Parameters.OfType<OpenApiParameter>()
+            .Where(it =>
+                it is { In: ParameterLocation.Path or ParameterLocation.Query, Schema.Enum: null or { Count: 0 } }
+            );
+        foreach (var parameter in needingExamples)
         {
             parameter.Example ??= texts.ParameterExamples.TryGetValue(parameter.Name!, out var text)
                 ? JsonNode.Parse(text)
@@ -156,18 +150,20 @@ internal static class OperationRules
 
     private static OpenApiParameter Query(QueryParameter parameter)
     {
-        var one = parameter.Words is null
-            ? Schema(parameter.Type, parameter.Most, parameter.Least)
+        var schema = parameter.Words is null
+            ? Schema(parameter.Type, parameter.Maximum, parameter.Minimum)
             : Schema(parameter.Words);
-        var schema = parameter.IsList
-            ? new OpenApiSchema
+        if (parameter.IsList)
+        {
+            schema = new OpenApiSchema
             {
                 Type = JsonSchemaType.Array,
-                Items = one,
+                Items = schema,
                 UniqueItems = true,
                 MaxItems = parameter.Words?.Count,
-            }
-            : one;
+            };
+        }
+
         return new()
         {
             Name = parameter.Name,
@@ -181,12 +177,35 @@ internal static class OperationRules
     }
 
     /// <summary>An example of a parameter's type.</summary>
-    private static JsonNode? ExampleOf(QueryParameter parameter) =>
-        IdFormats.Of(parameter.Type) is { } form ? form.Example
-        : parameter.Type == typeof(YesOrNo) ? JsonValue.Create(true)
-        : parameter.Type == typeof(int) && parameter.Name != "limit" ? JsonValue.Create(1)
-        : parameter.Type == typeof(DateOnly) ? JsonValue.Create("2027-01-11")
-        : null;
+    private static JsonNode? ExampleOf(QueryParameter parameter)
+    {
+        if (IdFormats.Of(parameter.Type) is { } form)
+        {
+            return form.Example;
+        }
+
+        if (parameter.Type == typeof(YesOrNo))
+        {
+            return JsonValue.Create(true);
+        }
+
+        if (parameter.Type == typeof(int) && parameter.Name != "limit")
+        {
+            return JsonValue.Create(1);
+        }
+
+        return parameter.Type == typeof(DateOnly) ? JsonValue.Create("2027-01-11") : null;
+    }
+
+    private static IEnumerable<OpenApiParameter> OfMethod(string method, Operation described)
+    {
+        if (HttpMethods.IsGet(method))
+        {
+            return OfReads(described);
+        }
+
+        return described.IsProtocol ? [] : OfWrites(described);
+    }
 
     private static OpenApiParameter ActingFor =>
         Header(
@@ -262,18 +281,20 @@ internal static class OperationRules
         new() { Type = JsonSchemaType.String, Enum = [.. words.Select(word => (JsonNode)word)] };
 
     private static OpenApiSchema Schema(Type type, int? most = null, int least = 1) =>
-        type == typeof(YesOrNo) ? new() { Type = JsonSchemaType.Boolean }
-        : type.IsEnum ? Schema(EnumNames.All(type))
-        : type == typeof(int)
-            ? new()
+        type switch
+        {
+            _ when type == typeof(YesOrNo) => new() { Type = JsonSchemaType.Boolean },
+            { IsEnum: true } => Schema(EnumNames.All(type)),
+            _ when type == typeof(int) => new()
             {
                 Type = JsonSchemaType.Integer,
                 Minimum = $"{least}",
                 Maximum = $"{most ?? int.MaxValue}",
-            }
-        : type == typeof(DateTimeOffset) ? new() { Type = JsonSchemaType.String, Format = "date-time" }
-        : type == typeof(DateOrTime) ? new() { Type = JsonSchemaType.String, Pattern = DateOrTime.Pattern }
-        : type == typeof(DateOnly) ? new() { Type = JsonSchemaType.String, Format = "date" }
-        : IdFormats.Of(type) is { } form ? new() { Type = JsonSchemaType.String, Pattern = form.Pattern }
-        : new() { Type = JsonSchemaType.String, MaxLength = most ?? QueryReader.Longest };
+            },
+            _ when type == typeof(DateTimeOffset) => new() { Type = JsonSchemaType.String, Format = "date-time" },
+            _ when type == typeof(DateOrTime) => new() { Type = JsonSchemaType.String, Pattern = DateOrTime.Pattern },
+            _ when type == typeof(DateOnly) => new() { Type = JsonSchemaType.String, Format = "date" },
+            _ when IdFormats.Of(type) is { } form => new() { Type = JsonSchemaType.String, Pattern = form.Pattern },
+            _ => new() { Type = JsonSchemaType.String, MaxLength = most ?? QueryReader.Longest },
+        };
 }

@@ -8,8 +8,8 @@ namespace NetworkBackend.Api.Http.Documents;
 /// <param name="Words">The allowed values, if it is an enumeration.</param>
 /// <param name="IsList">True for a comma-separated list.</param>
 /// <param name="IsNeeded">True if it is required.</param>
-/// <param name="Most">The maximum length of a text, or the maximum of a number.</param>
-/// <param name="Least">The minimum of a number.</param>
+/// <param name="Maximum">The maximum length of a text, or the maximum of a number.</param>
+/// <param name="Minimum">The minimum of a number.</param>
 internal sealed record QueryParameter(
     string Name,
     string Description,
@@ -17,8 +17,8 @@ internal sealed record QueryParameter(
     IReadOnlyList<string>? Words = null,
     bool IsList = false,
     bool IsNeeded = false,
-    int? Most = null,
-    int Least = 1
+    int? Maximum = null,
+    int Minimum = 1
 );
 
 /// <summary>Documents a request header that only some operations read.</summary>
@@ -44,7 +44,10 @@ internal static class Parameters
         Type? type = null,
         int? most = null,
         int least = 1
-    ) => endpoint.Metadata.Add(new QueryParameter(name, description, type ?? typeof(string), Most: most, Least: least));
+    ) =>
+        endpoint.Metadata.Add(
+            new QueryParameter(name, description, type ?? typeof(string), Maximum: most, Minimum: least)
+        );
 
     /// <summary>Documents a required query parameter.</summary>
     public static void Needs(
@@ -55,7 +58,7 @@ internal static class Parameters
         int? most = null
     ) =>
         endpoint.Metadata.Add(
-            new QueryParameter(name, description, type ?? typeof(string), IsNeeded: true, Most: most)
+            new QueryParameter(name, description, type ?? typeof(string), IsNeeded: true, Maximum: most)
         );
 
     /// <summary>Documents a query parameter with a fixed set of values.</summary>

@@ -222,19 +222,26 @@ internal static class ResponseRules
     {
         var isRead = HttpMethods.IsGet(method);
         var type = produced.Select(it => it.Type).FirstOrDefault(it => it is not null);
-        return
-        [
-            .. Always,
-            .. (isRead && !described.IsProtocol) || type?.IsAssignableTo(typeof(ITagged)) == true
-                ? ["ETag"]
-                : Array.Empty<string>(),
-            .. described.IsSubscribable
-            || described.HasRanges
-            || (isRead && type?.IsAssignableTo(typeof(IPaged)) == true)
-                ? ["Link"]
-                : Array.Empty<string>(),
-            .. isRead || described.IsProtocol ? Array.Empty<string>() : ["X-Position", "Idempotency-Replayed"],
-        ];
+        var isTagged = type?.IsAssignableTo(typeof(ITagged)) == true;
+        var isPaged = type?.IsAssignableTo(typeof(IPaged)) == true;
+        List<string> fields = [.. Always];
+        if ((isRead && !described.IsProtocol) || isTagged)
+        {
+            fields.Add("ETag");
+        }
+
+        if (described.IsSubscribable || described.HasRanges || (isRead && isPaged))
+        {
+            fields.Add("Link");
+        }
+
+        if (!isRead && !described.IsProtocol)
+        {
+            fields.Add("X-Position");
+            fields.Add("Idempotency-Replayed");
+        }
+
+        return [.. fields];
     }
 
     private static string[] FieldsOfProblem(int status) =>

@@ -91,17 +91,17 @@ internal static class SchemaRules
         }
         else if (type.IsEnum)
         {
-            var nothing = schema.Type & JsonSchemaType.Null ?? 0;
-            schema.Type = JsonSchemaType.String | nothing;
+            var nullFlag = (schema.Type & JsonSchemaType.Null) ?? 0;
+            schema.Type = JsonSchemaType.String | nullFlag;
             if (schema.Enum is { } words)
             {
                 // Null is a type of its own here, not a value.
                 schema.Enum =
                 [
-                    .. words.Where(it =>
-                        it?.GetValueKind() == JsonValueKind.String
-                            ? EnumNames.IsShown(it.GetValue<string>())
-                            : nothing != 0
+                    .. words.Where(word =>
+                        word?.GetValueKind() == JsonValueKind.String
+                            ? EnumNames.IsShown(word.GetValue<string>())
+                            : nullFlag != 0
                     ),
                 ];
             }

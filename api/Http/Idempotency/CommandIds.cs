@@ -28,13 +28,14 @@ internal static class CommandIds
     {
         const string letters = "abcdefghijklmnopqrstuvwxyz234567";
         var digest = SHA256.HashData(Encoding.UTF8.GetBytes($"{prefix}\n{commandId}"));
-        return $"{prefix}-{string.Create(24, digest, static (text, bytes) =>
+        var suffix = string.Create(24, digest, static (text, bytes) =>
         {
             for (var i = 0; i < text.Length; i++)
             {
                 text[i] = letters[bytes[i] & 31];
             }
-        })}";
+        });
+        return $"{prefix}-{suffix}";
     }
 
     /// <summary>The API key whose idempotency keys count. A rotation keeps it, so that a program's repeats stay repeats.</summary>

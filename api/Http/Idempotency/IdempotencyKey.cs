@@ -17,11 +17,12 @@ internal static class IdempotencyKey
             return true;
         }
 
-        var text = field.Count == 1 ? field[0]?.Trim() : null;
-        key =
-            text is null ? null
-            : text.StartsWith('"') ? Unquoted(text)
-            : text;
+        if (field.Count > 1 || field[0]?.Trim() is not { } text)
+        {
+            return false;
+        }
+
+        key = text.StartsWith('"') ? Unquoted(text) : text;
         return key is { Length: >= 1 and <= Longest } && key.All(c => c is > ' ' and < '\x7f');
     }
 

@@ -52,7 +52,9 @@ internal sealed class BodyMemoryLimiter(GatewayOptions options, TimeProvider clo
         lock (gate)
         {
             all -= bytes;
-            if ((taken[client] -= bytes) == 0)
+            var left = taken[client] - bytes;
+            taken[client] = left;
+            if (left == 0)
             {
                 taken.Remove(client);
             }

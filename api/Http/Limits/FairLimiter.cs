@@ -10,7 +10,7 @@ namespace NetworkBackend.Api.Http.Limits;
 internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDisposable
 {
     private readonly SemaphoreSlim all = new(atOnce, atOnce);
-    private readonly Dictionary<ClientKey, Own> owns = [];
+    private readonly Dictionary<ClientKey, ClientQueue> queues = [];
 
     /// <summary>How long a request waits for others of its client, and then for those of other clients.</summary>
     internal TimeSpan Longest { get; init; } = TimeSpan.FromSeconds(10);
@@ -20,9 +20,9 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
     {
         get
         {
-            lock (owns)
+            lock (queues)
             {
-                return owns.Count;
+                return queues.Count;
             }
         }
     }
@@ -36,16 +36,17 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
 
     internal async Task<IDisposable?> Enter(ClientKey client, CancellationToken aborted)
     {
-        if (TryAdd(client) is not { } own)
+        if (TryAdd(client) is not { } queue)
         {
             return null;
         }
 
-        Turn turn = new(this, client, own);
+        Turn turn = new(this, client, queue);
         var isEntered = false;
         try
         {
-            return (isEntered = await turn.Wait(aborted)) ? turn : null;
+            isEntered = await turn.Wait(aborted);
+            return isEntered ? turn : null;
         }
         finally
         {
@@ -62,48 +63,61 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
         GC.SuppressFinalize(this);
     }
 
-    private Own? TryAdd(ClientKey client)
+    private ClientQueue? TryAdd(ClientKey client)
     {
-        lock (owns)
+        lock (queues)
         {
-            if (owns.Count >= mostClients && !owns.ContainsKey(client))
+            if (queues.Count >= mostClients && !queues.ContainsKey(client))
             {
                 return null;
             }
 
-            var own = owns.GetValueOrDefault(client) ?? (owns[client] = new());
-            own.Number++;
-            return own;
+            if (!queues.TryGetValue(client, out var queue))
+            {
+                queue = new();
+                queues[client] = queue;
+            }
+
+            queue.Count++;
+            return queue;
         }
     }
 
-    private void Remove(ClientKey client, Own own)
+    private void Remove(ClientKey client, ClientQueue queue)
     {
-        lock (owns)
+        lock (queues)
         {
-            if (--own.Number == 0)
+            if (--queue.Count == 0)
             {
-                owns.Remove(client);
+                queues.Remove(client);
             }
         }
     }
 
     /// <summary>The requests of one client.</summary>
-    private sealed class Own
+    private sealed class ClientQueue
     {
         public SemaphoreSlim Turns { get; } = new(1, 1);
 
-        public int Number { get; set; }
+        public int Count { get; set; }
     }
 
-    private sealed class Turn(FairLimiter limiter, ClientKey client, Own own) : IDisposable
+    private sealed class Turn(FairLimiter limiter, ClientKey client, ClientQueue queue) : IDisposable
     {
         private bool isFirstOfOwn;
         private bool isFirstOfAll;
 
-        public async Task<bool> Wait(CancellationToken aborted) =>
-            (isFirstOfOwn = await own.Turns.WaitAsync(limiter.Longest, aborted))
-            && (isFirstOfAll = await limiter.all.WaitAsync(limiter.Longest, aborted));
+        public async Task<bool> Wait(CancellationToken aborted)
+        {
+            isFirstOfOwn = await queue.Turns.WaitAsync(limiter.Longest, aborted);
+            if (!isFirstOfOwn)
+            {
+                return false;
+            }
+
+            isFirstOfAll = await limiter.all.WaitAsync(limiter.Longest, aborted);
+            return isFirstOfAll;
+        }
 
         public void Dispose()
         {
@@ -114,10 +128,10 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
 
             if (isFirstOfOwn)
             {
-                own.Turns.Release();
+                queue.Turns.Release();
             }
 
-            limiter.Remove(client, own);
+            limiter.Remove(client, queue);
         }
     }
 }

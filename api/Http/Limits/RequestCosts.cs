@@ -13,14 +13,23 @@ internal static class RequestCosts
 
     /// <summary>The text for the OpenAPI document; null for operations that cost one token.</summary>
     public static string? Sentence(Operation operation) =>
-        operation.HasNewestInMemory
-            ? $"Costs 1 token of the rate limit for reads, or {operation.Cost} for older pages and filtered requests."
-        : operation.Cost > 1 ? $"Costs {operation.Cost} tokens of the rate limit for reads."
-        : null;
+        operation switch
+        {
+            { HasNewestInMemory: true } =>
+                $"Costs 1 token of the rate limit for reads, or {operation.Cost} for older pages and filtered requests.",
+            { Cost: > 1 } => $"Costs {operation.Cost} tokens of the rate limit for reads.",
+            _ => null,
+        };
 
     /// <summary>The cost of this request. The newest page of a feed is in memory; older pages and selections are not.</summary>
-    public static int Of(HttpContext http) =>
-        http.GetEndpoint()?.Metadata.GetMetadata<Operation>() is not { } operation ? 1
-        : operation.HasNewestInMemory && !http.Request.Query.Keys.Any(it => it is not ("lang" or "limit")) ? 1
-        : operation.Cost;
+    public static int Of(HttpContext http)
+    {
+        if (http.GetEndpoint()?.Metadata.GetMetadata<Operation>() is not { } operation)
+        {
+            return 1;
+        }
+
+        var isInMemory = operation.HasNewestInMemory && http.Request.Query.Keys.All(it => it is "lang" or "limit");
+        return isInMemory ? 1 : operation.Cost;
+    }
 }

@@ -73,7 +73,8 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
         var isIn = false;
         try
         {
-            return (isIn = await Acquire(usage, reads, aborted)) ? usage : null;
+            isIn = await Acquire(usage, reads, aborted);
+            return isIn ? usage : null;
         }
         finally
         {
@@ -107,7 +108,8 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
                 return false;
             }
 
-            (all, present[client]) = (all.With(1, reads), one.With(1, reads));
+            all = all.With(1, reads);
+            present[client] = one.With(1, reads);
             return true;
         }
     }
@@ -116,7 +118,8 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
     {
         lock (gate)
         {
-            (all, var left) = (all.With(-1, reads), present[client].With(-1, reads));
+            var left = present[client].With(-1, reads);
+            all = all.With(-1, reads);
             if (left.Number == 0)
             {
                 present.Remove(client);
@@ -140,7 +143,7 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, aborted);
         try
         {
-            return (!reads || usage.Has > 0 || usage.Hold(await readCapacity!.AcquireAsync(1, either.Token)))
+            return (!reads || usage.HasLease || usage.Hold(await readCapacity!.AcquireAsync(1, either.Token)))
                 && usage.Hold(await capacity!.AcquireAsync(1, either.Token));
         }
         catch (OperationCanceledException) when (!aborted.IsCancellationRequested)
@@ -163,13 +166,10 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
         private RateLimitLease? first;
         private RateLimitLease? second;
 
-        /// <summary>How many counters it uses: a read uses two.</summary>
-        public int Has =>
-            first is null ? 0
-            : second is null ? 1
-            : 2;
+        /// <summary>True once it holds a lease. A read needs two.</summary>
+        public bool HasLease => first is not null;
 
-        /// <summary>Waits for the capacity; false if there was none.</summary>
+        /// <summary>Keeps the lease until the request ends; false if it was not granted.</summary>
         public bool Hold(RateLimitLease lease)
         {
             if (!lease.IsAcquired)
@@ -178,7 +178,8 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
                 return false;
             }
 
-            (first, second) = (lease, first);
+            second = first;
+            first = lease;
             return true;
         }
 
@@ -197,8 +198,16 @@ internal sealed class RequestSlot(RequestLimiter limiter, ClientKey client, bool
     private RequestLimiter.RequestUsage? usage;
 
     /// <summary>Takes the slot; false if there is no capacity.</summary>
-    public async ValueTask<bool> Take() =>
-        limiter.IsUnlimited || (usage = await limiter.Enter(client, reads, aborted)) is not null;
+    public async ValueTask<bool> Take()
+    {
+        if (limiter.IsUnlimited)
+        {
+            return true;
+        }
+
+        usage = await limiter.Enter(client, reads, aborted);
+        return usage is not null;
+    }
 
     /// <summary>Takes the slot again after it was released.</summary>
     public ValueTask<bool> Return() => usage is null ? Take() : new(true);

@@ -49,10 +49,13 @@ internal sealed class QueryReader(string path, IQueryCollection query)
     {
         ImmutableArray<string> given = [];
         Filter(name, text =>
-            (given = [.. text.Split(',')]).All(words.Contains) && given.Distinct().Count() == given.Length
+        {
+            given = [.. text.Split(',')];
+            var isValid = given.All(words.Contains) && given.Distinct().Count() == given.Length;
+            return isValid
                 ? null
-                : $"must be a list of these values, separated by commas and without repetition: {string.Join(", ", words)}"
-        );
+                : $"must be a list of these values, separated by commas and without repetition: {string.Join(", ", words)}";
+        });
         return given;
     }
 
@@ -60,13 +63,10 @@ internal sealed class QueryReader(string path, IQueryCollection query)
         where TId : struct, IId<TId>
     {
         TId id = default;
-        return
-            Filter(name, text =>
-                TId.TryFrom(text, out id) ? null : $"must be an id: {IdFormats.Of(typeof(TId))!.Description}"
-            )
-                is null
-            ? null
-            : id;
+        var given = Filter(name, text =>
+            TId.TryFrom(text, out id) ? null : $"must be an id: {IdFormats.Of(typeof(TId))!.Description}"
+        );
+        return given is null ? null : id;
     }
 
     /// <summary>The values of a parameter, for a parser with rules of its own.</summary>

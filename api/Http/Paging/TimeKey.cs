@@ -11,11 +11,16 @@ internal static class TimeKey
 
     /// <summary>Null if the key is invalid.</summary>
     public static (DateTimeOffset Time, TId Id)? Read<TId>(string? key)
-        where TId : struct, IId<TId> =>
-        key?.Split(' ') is [var ticks, var text]
-        && TId.TryFrom(text, out var id)
-        && long.TryParse(ticks, NumberStyles.None, CultureInfo.InvariantCulture, out var utc)
-        && utc <= DateTimeOffset.MaxValue.UtcTicks
-            ? (new DateTimeOffset(utc, TimeSpan.Zero), id)
-            : null;
+        where TId : struct, IId<TId>
+    {
+        if (key?.Split(' ') is not [var ticks, var text] || !TId.TryFrom(text, out var id))
+        {
+            return null;
+        }
+
+        var isTime =
+            long.TryParse(ticks, NumberStyles.None, CultureInfo.InvariantCulture, out var utc)
+            && utc <= DateTimeOffset.MaxValue.UtcTicks;
+        return isTime ? (new DateTimeOffset(utc, TimeSpan.Zero), id) : null;
+    }
 }

@@ -21,14 +21,8 @@ internal sealed class ReadYourWritesMiddleware(RequestDelegate next, IGrainFacto
 
     private async Task Wait(HttpContext http)
     {
-        if (
-            !long.TryParse(
-                http.Request.Headers[Condition],
-                NumberStyles.None,
-                CultureInfo.InvariantCulture,
-                out var position
-            )
-        )
+        var header = http.Request.Headers[Condition];
+        if (!long.TryParse(header, NumberStyles.None, CultureInfo.InvariantCulture, out var position))
         {
             await GatewayProblems.PositionInvalid.ExecuteAsync(http);
         }

@@ -9,7 +9,7 @@ namespace NetworkBackend.Api.Http.Problems;
 /// <summary>Returns the error of a parameter, so that handlers need no checks.</summary>
 internal sealed class BindingErrorFilter : IEndpointFilter
 {
-    private const int Most = 50;
+    private const int MaxErrors = 50;
 
     public ValueTask<object?> InvokeAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
     {
@@ -65,7 +65,7 @@ internal sealed class BindingErrorFilter : IEndpointFilter
         );
         var errors = http
             .Request.Query.Keys.Except(known, StringComparer.Ordinal)
-            .Take(Most)
+            .Take(MaxErrors)
             .Select(name => KeyValuePair.Create(name.Length <= 40 ? name : name[..40] + "…", error));
         return errors.Any() ? GatewayProblems.Query.With(errors.DistinctBy(it => it.Key)) : null;
     }

@@ -149,28 +149,26 @@ internal static class ErrorPage
     internal static string LanguageOf(HttpRequest request)
     {
         var ofPath = SiteWords.OfPrefix(request.Path.Value ?? "/")?.Language;
-        if (
-            (
-                ofPath
-                ?? Known(request.Query["lang"].FirstOrDefault())
-                ?? Known(request.Query["sprak"].FirstOrDefault())
-            ) is
-            { } requested
-        )
+        var requested = ofPath
+            ?? Known(request.Query["lang"].FirstOrDefault())
+            ?? Known(request.Query["sprak"].FirstOrDefault());
+        if (requested is not null)
         {
             return requested;
         }
 
-        return
-            !StringWithQualityHeaderValue.TryParseList(request.Headers.AcceptLanguage, out var ranges)
-            || ranges.Count == 0
-            ? bokmal.Language
-            : ranges
-                .Where(it => it.Quality != 0)
-                .OrderByDescending(it => it.Quality ?? 1)
-                .Select(it => Known(it.Value.Value))
-                .FirstOrDefault(it => it is not null)
-                ?? english.Language;
+        var header = request.Headers.AcceptLanguage;
+        if (!StringWithQualityHeaderValue.TryParseList(header, out var ranges) || ranges.Count == 0)
+        {
+            return bokmal.Language;
+        }
+
+        var preferred = ranges
+            .Where(it => it.Quality != 0)
+            .OrderByDescending(it => it.Quality ?? 1)
+            .Select(it => Known(it.Value.Value))
+            .FirstOrDefault(it => it is not null);
+        return preferred ?? english.Language;
     }
 
     private static byte[] Of(Problem problem, Words words, string traceId)
@@ -187,8 +185,9 @@ internal static class ErrorPage
             _ => words.Wrong,
         };
         var site = SiteWords.In(words.Language);
+        SiteLinks links = new(site.Prefix);
 
-        // Only a fault of ours needs a number that finds it again. Somebody who followed an old link needs a way on.
+        // Only a server error shows its trace id, so that it can be found in the log.
         var help =
             problem.Status < 500
                 ? ""
@@ -213,9 +212,7 @@ internal static class ErrorPage
                 <div class="night street"><div class="wrap">
                 <h1>{title}</h1>
                 <p class="lead">{advice}</p>
-                <form class="find" role="search" aria-label="{words.Search}" action="{new SiteLinks(
-                    site.Prefix
-                ).Search}"><label for="sok">{words.Search}</label><div><input type="search" id="sok" name="q" maxlength="200"><button>{words.Search}</button></div></form>
+                <form class="find" role="search" aria-label="{words.Search}" action="{links.Search}"><label for="sok">{words.Search}</label><div><input type="search" id="sok" name="q" maxlength="200"><button>{words.Search}</button></div></form>
                 </div></div>
                 <div class="band"><div class="wrap text">
                 <p><a class="more" href="{words.Centres}">{words.Call}</a></p>

@@ -50,15 +50,25 @@ internal static class OperationErrors
 
     /// <summary>The codes that all operations of the same kind share.</summary>
     public static IEnumerable<string> Common(Operation operation, string method) =>
-        [
-            .. ofEvery,
-            .. operation is { Permission: not null, NeedsNoKey: false } ? ofProtected
-            : operation.NeedsKey ? ["auth.required"]
-            : [],
-            .. HttpMethods.IsGet(method) ? ofReads
-            : operation.IsProtocol ? []
-            : ofWrites,
-        ];
+        [.. ofEvery, .. OfAccess(operation), .. OfMethod(operation, method)];
+
+    private static string[] OfAccess(Operation operation) =>
+        operation switch
+        {
+            { Permission: not null, NeedsNoKey: false } => ofProtected,
+            { NeedsKey: true } => ["auth.required"],
+            _ => [],
+        };
+
+    private static string[] OfMethod(Operation operation, string method)
+    {
+        if (HttpMethods.IsGet(method))
+        {
+            return ofReads;
+        }
+
+        return operation.IsProtocol ? [] : ofWrites;
+    }
 
     private static string[] BasedOn(PreconditionRule rule) =>
         rule switch

@@ -8,22 +8,23 @@ namespace NetworkBackend.Api.Http.Problems;
 /// <summary>The pages that the <c>type</c> of a problem links to.</summary>
 internal static class ProblemPages
 {
+    // csharpier-ignore
     public static void MapProblemPages(this IEndpointRouteBuilder routes)
     {
-        routes
-            .MapMethods("/problems", ["GET", "HEAD"], (HttpContext http) => Page(http, "Errors", List()))
-            .ExcludeFromDescription();
+        routes.MapMethods("/problems", ["GET", "HEAD"], (HttpContext http) => Page(http, "Errors", List())).ExcludeFromDescription();
         routes.MapMethods("/problems/{code}", ["GET", "HEAD"], Show).ExcludeFromDescription();
     }
 
-    private static IResult Show(string code, HttpContext http) =>
-        Explanations.All.Errors.TryGetValue(code, out var known)
-            ? Page(
-                http,
-                code,
-                $"<p>{known.Status} {WebUtility.HtmlEncode(ProblemTitles.Of(known.Status))}</p><p>{Layout.Marked(known.Text)}</p>"
-            )
-            : GatewayProblems.RouteNotFound;
+    private static IResult Show(string code, HttpContext http)
+    {
+        if (!Explanations.All.Errors.TryGetValue(code, out var known))
+        {
+            return GatewayProblems.RouteNotFound;
+        }
+
+        var title = WebUtility.HtmlEncode(ProblemTitles.Of(known.Status));
+        return Page(http, code, $"<p>{known.Status} {title}</p><p>{Layout.Marked(known.Text)}</p>");
+    }
 
     private static string List()
     {

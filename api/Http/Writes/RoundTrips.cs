@@ -107,17 +107,12 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
             .Where(it => it.NameEquals(name))
             .All(it => CanonicalJson.Of(it.Value).SequenceEqual(CanonicalJson.Of(value)));
 
-    private static Problem OnlyReadOnly(JsonElement body) =>
-        GatewayProblems.Shape.With(
-            body.EnumerateObject()
-                .DistinctBy(it => it.Name)
-                .Select(it =>
-                    KeyValuePair.Create(
-                        $"$.{it.Name}",
-                        ImmutableArray.Create("is read-only, and the patch has no other field")
-                    )
-                )
-        );
+    private static Problem OnlyReadOnly(JsonElement body)
+    {
+        ImmutableArray<string> errors = ["is read-only, and the patch has no other field"];
+        var fields = body.EnumerateObject().DistinctBy(it => it.Name);
+        return GatewayProblems.Shape.With(fields.Select(it => KeyValuePair.Create($"$.{it.Name}", errors)));
+    }
 
     /// <summary>False for a lone surrogate in a name or a text. JSON allows it, but it cannot be copied.</summary>
     private static bool IsUnicode(JsonElement body)

@@ -27,8 +27,12 @@ internal sealed class Write<TBody> : IBound, IEndpointParameterMetadataProvider
 
     private Write(Problem problem) => Problem = problem;
 
-    private Write(TBody body, Command command, bool mustExist) =>
-        (this.body, this.command, MustExist) = (body, command, mustExist);
+    private Write(TBody body, Command command, bool mustExist)
+    {
+        this.body = body;
+        this.command = command;
+        MustExist = mustExist;
+    }
 
     public Problem? Problem { get; }
 

@@ -50,9 +50,9 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
 
         var from = 0L;
         var to = file.Length;
+        var isRangeRequest = request.Range.Count == 1 && (request.IfRange.Count == 0 || request.IfRange == tag.Value);
         if (
-            request.Range.Count == 1
-            && (request.IfRange.Count == 0 || request.IfRange == tag.Value)
+            isRangeRequest
             && RangeHeaderValue.TryParse(request.Range.ToString(), out var range)
             && range.Unit == "bytes"
             && range.Ranges.Count == 1

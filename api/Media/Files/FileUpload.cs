@@ -50,19 +50,15 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
             return Refused(GatewayProblems.IdempotencyKey);
         }
 
-        var coding = request.Headers.ContentEncoding;
-        if (
-            (
-                query.Problem
-                ?? Missing(owner, name)
-                ?? (coding.Count > 0 && coding is not ["identity"] ? GatewayProblems.ContentEncoding : null)
-                ?? (request.ContentLength > FileIntake.Largest ? FileProblems.TooLarge : null)
-                ?? (http.Caller().MayEditFor(owner!.Value) ? null : Explanations.Problem("file.not_editor"))
-            ) is
-            { } wrong
-        )
+        var invalid = query.Problem ?? Missing(owner, name) ?? CheckContentHeaders(request);
+        if (invalid is not null)
         {
-            return Refused(wrong);
+            return Refused(invalid);
+        }
+
+        if (!http.Caller().MayEditFor(owner!.Value))
+        {
+            return Refused(Explanations.Problem("file.not_editor"));
         }
 
         // One byte more, so that the file itself is refused and not its connection.
@@ -149,4 +145,15 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
     }
 
     private static FileUpload Refused(Problem problem) => new(Command: null, Draft: null, problem);
+
+    private static Problem? CheckContentHeaders(HttpRequest request)
+    {
+        var coding = request.Headers.ContentEncoding;
+        if (coding.Count > 0 && coding is not ["identity"])
+        {
+            return GatewayProblems.ContentEncoding;
+        }
+
+        return request.ContentLength > FileIntake.Largest ? FileProblems.TooLarge : null;
+    }
 }

@@ -10,11 +10,11 @@ namespace NetworkBackend.Api.Pictures;
 internal sealed class PictureAudiences(IGrainFactory grains)
 {
     /// <summary>How long the next question waits for an answer to the one before, which may be lost with its silo.</summary>
-    private static readonly TimeSpan patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan previousQueryTimeout = TimeSpan.FromSeconds(1);
 
     private readonly Lock gate = new();
     private readonly HashSet<PictureId> asked = [];
-    private Task under = Task.CompletedTask;
+    private Task running = Task.CompletedTask;
     private Task<ImmutableDictionary<PictureId, PictureAudience>>? next;
 
     /// <summary>Who may see a picture, after every change that was acknowledged before this call.</summary>
@@ -24,7 +24,7 @@ internal sealed class PictureAudiences(IGrainFactory grains)
         lock (gate)
         {
             asked.Add(picture);
-            answer = next ??= AskAfter(under);
+            answer = next ??= AskAfter(running);
         }
 
         return (await answer.WaitAsync(cancellation)).GetValueOrDefault(picture);
@@ -34,14 +34,15 @@ internal sealed class PictureAudiences(IGrainFactory grains)
     {
         // Yields, so that the caller has left the lock.
         await before
-            .WaitAsync(patience)
+            .WaitAsync(previousQueryTimeout)
             .ConfigureAwait(ConfigureAwaitOptions.ForceYielding | ConfigureAwaitOptions.SuppressThrowing);
         ImmutableArray<PictureId> pictures;
         lock (gate)
         {
             pictures = [.. asked];
             asked.Clear();
-            (under, next) = (next!, null);
+            running = next!;
+            next = null;
         }
 
         var audiences = await grains.PictureQueries.Audiences(pictures, CancellationToken.None);

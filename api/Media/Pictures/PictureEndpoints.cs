@@ -51,15 +51,15 @@ internal sealed class PictureEndpoints : IEndpoints
             .Store(upload.Command!, upload.Owner, upload.Caption, upload.Files, cancellation);
         var result = stored.ToResult(PictureResponse.From);
         var isNew = stored.Position > 0;
-        return isNew
-            ? result with
-            {
-                Location = $"/v1/pictures/{upload.Made}",
-            }
-            : result with
-            {
-                Status = StatusCodes.Status200OK,
-            };
+        if (!isNew)
+        {
+            return result with { Status = StatusCodes.Status200OK };
+        }
+
+        return result with
+        {
+            Location = $"/v1/pictures/{upload.Made}",
+        };
     }
 
     private static async Task<ApiResult<PictureResponse>> Get(
@@ -76,12 +76,15 @@ internal sealed class PictureEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var now = await grains.Picture(id).See(write.Command.By, cancellation);
-        return now.Succeeded
-            ? (
-                await grains.Picture(id).Describe(write.Command, write.Body.Of(now.Value.Picture.Caption), cancellation)
-            ).ToResult(PictureResponse.From)
-            : now.Refusal.ToProblem();
+        var current = await grains.Picture(id).See(write.Command.By, cancellation);
+        if (!current.Succeeded)
+        {
+            return current.Refusal.ToProblem();
+        }
+
+        var caption = write.Body.Of(current.Value.Picture.Caption);
+        var outcome = await grains.Picture(id).Describe(write.Command, caption, cancellation);
+        return outcome.ToResult(PictureResponse.From);
     }
 
     private static async Task<ApiResult<NoContent>> Delete(

@@ -17,19 +17,14 @@ internal sealed class FeedEndpoints : IEndpoints
 
     public static Problem NotFound => Explanations.Problem("feed.not_found");
 
+    // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/feeds").Under(Chapter);
         group.MapMethods("", Endpoints.Read, List).Is(FeedOperations.ListFeeds);
         group.MapMethods("/{feed}", Endpoints.Read, GetShared).Is(FeedOperations.GetFeed).Produces<FeedPageResponse>();
-        group
-            .MapMethods("/{kind}/{key}", Endpoints.Read, GetOf)
-            .Is(FeedOperations.GetFeedOf)
-            .Produces<FeedPageResponse>();
-        group
-            .MapMethods("/networks/{id}/members", Endpoints.Read, GetOfMembers)
-            .Is(FeedOperations.GetFeedOfMembers)
-            .Produces<FeedPageResponse>();
+        group.MapMethods("/{kind}/{key}", Endpoints.Read, GetOf).Is(FeedOperations.GetFeedOf).Produces<FeedPageResponse>();
+        group.MapMethods("/networks/{id}/members", Endpoints.Read, GetOfMembers).Is(FeedOperations.GetFeedOfMembers).Produces<FeedPageResponse>();
         group.MapPins();
     }
 

@@ -103,9 +103,8 @@ internal sealed class FeedPinner(IGrainFactory grains) : ISingleton
             return FeedEndpoints.NotFound;
         }
 
-        return (await grains.Feed(feed).Pin(write.Command, update, write.Body.ToMoment(), cancellation)).ToResult(
-            PinResponse.From
-        );
+        var outcome = await grains.Feed(feed).Pin(write.Command, update, write.Body.ToMoment(), cancellation);
+        return outcome.ToResult(PinResponse.From);
     }
 
     public async Task<ApiResult<NoContent>> Unpin(

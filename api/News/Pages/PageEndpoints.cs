@@ -74,8 +74,11 @@ internal sealed class PageEndpoints : IEndpoints
             () => grains.Page(id).Get(cancellation),
             PageResponse.From,
             async (Command command, PageRequest current) =>
-                (await grains.Page(id).Revise(command, write.Body.ApplyTo(current).ToChange(), cancellation)).ToResult(
-                    PageResponse.From
-                )
+            {
+                var outcome = await grains
+                    .Page(id)
+                    .Revise(command, write.Body.ApplyTo(current).ToChange(), cancellation);
+                return outcome.ToResult(PageResponse.From);
+            }
         );
 }

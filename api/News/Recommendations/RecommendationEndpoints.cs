@@ -16,17 +16,14 @@ internal sealed class RecommendationEndpoints : IEndpoints
     public static ExportedKind Exported { get; } =
         ExportedKind.Of<RecommendationsView>(10, RecommendationsView.Changes, RecommendationsResponse.From);
 
+    // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/updates").Under(UpdateEndpoints.Chapter);
         group.MapMethods("/{id}/recommendations", Endpoints.Read, Get).Is(RecommendationOperations.GetRecommendations);
         group.MapPut("/{id}/recommendations", Put).Is(RecommendationOperations.PutRecommendations);
-        group
-            .MapPut("/{id}/recommendations/{number:int:min(1)}/answer", Answer)
-            .Is(RecommendationOperations.AnswerRecommendation);
-        group
-            .MapPost("/{id}/recommendations/{number:int:min(1)}/seen", See)
-            .Is(RecommendationOperations.SeeRecommendation);
+        group.MapPut("/{id}/recommendations/{number:int:min(1)}/answer", Answer).Is(RecommendationOperations.AnswerRecommendation);
+        group.MapPost("/{id}/recommendations/{number:int:min(1)}/seen", See).Is(RecommendationOperations.SeeRecommendation);
     }
 
     private static async Task<ApiResult<RecommendationsResponse>> Get(
@@ -52,13 +49,16 @@ internal sealed class RecommendationEndpoints : IEndpoints
             .Recommendations(id)
             .Write(write.Command, [.. write.Body.Items.Select(it => it.ToRecommendation())], cancellation);
         var answer = outcome.ToResult(RecommendationsResponse.From);
-        return write.Creates
-            ? answer with
-            {
-                Status = StatusCodes.Status201Created,
-                Location = $"/v1/updates/{id}/recommendations",
-            }
-            : answer;
+        if (!write.Creates)
+        {
+            return answer;
+        }
+
+        return answer with
+        {
+            Status = StatusCodes.Status201Created,
+            Location = $"/v1/updates/{id}/recommendations",
+        };
     }
 
     private static async Task<ApiResult<RecommendationsResponse>> Answer(
@@ -67,12 +67,13 @@ internal sealed class RecommendationEndpoints : IEndpoints
         Write<RecommendationAnswerRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            await grains
-                .Recommendations(id)
-                .Answer(write.Command, number, write.Body.ToAnswer(), write.Body.EraseEarlier, cancellation)
-        ).ToResult(RecommendationsResponse.From);
+    )
+    {
+        var outcome = await grains
+            .Recommendations(id)
+            .Answer(write.Command, number, write.Body.ToAnswer(), write.Body.EraseEarlier, cancellation);
+        return outcome.ToResult(RecommendationsResponse.From);
+    }
 
     private static async Task<ApiResult<RecommendationsResponse>> See(
         UpdateId id,
@@ -80,17 +81,12 @@ internal sealed class RecommendationEndpoints : IEndpoints
         Write<RecommendationSeenRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            await grains
-                .Recommendations(id)
-                .See(
-                    write.Command,
-                    number,
-                    write.Body.Text,
-                    DayAttribute.Read(write.Body.Again),
-                    write.Body.EraseEarlier,
-                    cancellation
-                )
-        ).ToResult(RecommendationsResponse.From);
+    )
+    {
+        var again = DayAttribute.Read(write.Body.Again);
+        var outcome = await grains
+            .Recommendations(id)
+            .See(write.Command, number, write.Body.Text, again, write.Body.EraseEarlier, cancellation);
+        return outcome.ToResult(RecommendationsResponse.From);
+    }
 }

@@ -50,12 +50,8 @@ internal sealed class SourceEndpoints : IEndpoints
     )
     {
         var source = write.Made<SourceId>("src");
-        return (await grains.Source(source).Register(write.Command, write.Body.ToDraft(id), cancellation)).ToResult(
-            NewsSourceResponse.From
-        ) with
-        {
-            Location = $"/v1/sources/{source}",
-        };
+        var outcome = await grains.Source(source).Register(write.Command, write.Body.ToDraft(id), cancellation);
+        return outcome.ToResult(NewsSourceResponse.From) with { Location = $"/v1/sources/{source}" };
     }
 
     private static async Task<ApiResult<NewsSourceResponse>> Get(
@@ -70,10 +66,11 @@ internal sealed class SourceEndpoints : IEndpoints
         Write<NewsSourcePatch> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Source(source).Change(write.Command, write.Body.ToChange(), cancellation)).ToResult(
-            NewsSourceResponse.From
-        );
+    )
+    {
+        var outcome = await grains.Source(source).Change(write.Command, write.Body.ToChange(), cancellation);
+        return outcome.ToResult(NewsSourceResponse.From);
+    }
 
     private static async Task<ApiResult<NoContent>> Remove(
         SourceId source,

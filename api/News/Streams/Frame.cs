@@ -8,12 +8,12 @@ namespace NetworkBackend.Api.Streams;
 /// <param name="Seq">The sequence number within the stream.</param>
 /// <param name="Type">The type of event.</param>
 /// <param name="Bytes">The fields <c>event</c> and <c>data</c>.</param>
-/// <param name="Of">
+/// <param name="Key">
 /// The key of the resource, if a later event about it replaces this one. Replaced events are dropped, so that withdrawn content is not sent.
 /// </param>
-internal sealed record Frame(long Seq, string Type, byte[] Bytes, string? Of)
+internal sealed record Frame(long Seq, string Type, byte[] Bytes, string? Key)
 {
-    public static Frame From<T>(long seq, string type, T data, string? of = null) =>
+    public static Frame From<T>(long seq, string type, T data, string? key = null) =>
         new(
             seq,
             type,
@@ -24,7 +24,7 @@ internal sealed record Frame(long Seq, string Type, byte[] Bytes, string? Of)
                 .. JsonSerializer.SerializeToUtf8Bytes(data, Json.Options),
                 (byte)'\n',
             ],
-            of
+            key
         );
 }
 

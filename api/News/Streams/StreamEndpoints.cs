@@ -24,28 +24,15 @@ internal sealed class StreamEndpoints : IEndpoints
 
     private const string MediaType = "text/event-stream";
 
+    // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
         var streams = routes.V1.MapGroup("").Under(Chapter);
-        streams
-            .MapMethods("/changes/stream", Endpoints.Read, FollowChanges)
-            .Is(StreamOperations.StreamChanges)
-            .AnswersFile(MediaType);
-        streams
-            .MapMethods("/feeds/joint/stream", Endpoints.Read, FollowJoint)
-            .Is(StreamOperations.StreamJointFeed)
-            .AnswersFile(MediaType);
-        streams
-            .MapMethods("/feeds/all/stream", Endpoints.Read, FollowAll)
-            .Is(StreamOperations.StreamAllFeed)
-            .AnswersFile(MediaType);
-        streams
-            .MapMethods("/feeds/{kind}/{key}/stream", Endpoints.Read, FollowOf)
-            .Is(StreamOperations.StreamFeedOf)
-            .AnswersFile(MediaType);
-        streams
-            .MapMethods("/feeds/networks/{id}/members/stream", Endpoints.Read, FollowOfMembers)
-            .Is(StreamOperations.StreamFeedOfMembers)
+        streams.MapMethods("/changes/stream", Endpoints.Read, FollowChanges).Is(StreamOperations.StreamChanges).AnswersFile(MediaType);
+        streams.MapMethods("/feeds/joint/stream", Endpoints.Read, FollowJoint).Is(StreamOperations.StreamJointFeed).AnswersFile(MediaType);
+        streams.MapMethods("/feeds/all/stream", Endpoints.Read, FollowAll).Is(StreamOperations.StreamAllFeed).AnswersFile(MediaType);
+        streams.MapMethods("/feeds/{kind}/{key}/stream", Endpoints.Read, FollowOf).Is(StreamOperations.StreamFeedOf).AnswersFile(MediaType);
+        streams.MapMethods("/feeds/networks/{id}/members/stream", Endpoints.Read, FollowOfMembers).Is(StreamOperations.StreamFeedOfMembers)
             .AnswersFile(MediaType);
     }
 
@@ -95,14 +82,12 @@ internal sealed class StreamEndpoints : IEndpoints
     }
 
     /// <summary>Authenticates again, because the credential may have expired or have another role by now.</summary>
-    private static async Task<bool> StillMayRead(FeedId feed, IGrainFactory grains, HttpContext http) =>
-        (
-            await http
-                .RequestServices.GetRequiredService<Credentials>()
-                .Authenticate(http.Request.Headers, http.RequestAborted)
-        ).Caller
-            is { } caller
-        && await grains.FeedQueries.MayRead(caller, feed, http.RequestAborted);
+    private static async Task<bool> StillMayRead(FeedId feed, IGrainFactory grains, HttpContext http)
+    {
+        var credentials = http.RequestServices.GetRequiredService<Credentials>();
+        var (caller, _) = await credentials.Authenticate(http.Request.Headers, http.RequestAborted);
+        return caller is not null && await grains.FeedQueries.MayRead(caller, feed, http.RequestAborted);
+    }
 }
 
 /// <summary>Reads the client's position in a stream.</summary>

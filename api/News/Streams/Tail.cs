@@ -140,8 +140,8 @@ internal abstract class Tail(ILogger<Tail> log) : IDisposable
         TaskCompletionSource changed;
         lock (_gate)
         {
-            var again = frames.Select(it => it.Of).OfType<string>().ToHashSet(StringComparer.Ordinal);
-            _frames.RemoveAll(it => it.Of is { } of && again.Contains(of));
+            var replaced = frames.Select(it => it.Key).OfType<string>().ToHashSet(StringComparer.Ordinal);
+            _frames.RemoveAll(it => it.Key is { } key && replaced.Contains(key));
             _frames.AddRange(frames);
             _head = frames[^1].Seq;
             if (_frames.Count > Kept)
@@ -151,7 +151,8 @@ internal abstract class Tail(ILogger<Tail> log) : IDisposable
                 _frames.RemoveRange(0, gone);
             }
 
-            (changed, _changed) = (_changed, new(TaskCreationOptions.RunContinuationsAsynchronously));
+            changed = _changed;
+            _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
         }
 
         changed.SetResult();

@@ -64,27 +64,22 @@ internal sealed class Tails(IGrainFactory grains, ILogger<Tail> log) : ISingleto
         public override async Task<long> End(CancellationToken cancellation) =>
             (await grains.Feed(feed).Window(cancellation)).Version;
 
-        public override async Task<ImmutableArray<Frame>> Read(long after, CancellationToken cancellation) =>
-            [
-                .. (await grains.FeedQueries.Changed(feed, after, Batch, cancellation)).Select(change =>
-                    change.IsAway
-                        ? Frame.From(
-                            change.Entry.Seq,
-                            "gone",
-                            new RemovedEntry(change.Entry.Seq, change.Entry.Update),
-                            change.Entry.Update.Value
-                        )
-                        : Frame.From(
-                            change.Entry.Seq,
-                            "entry",
-                            FeedEntryResponse.Of(feed, change.Entry, language),
-                            change.Entry.Update.Value
-                        )
-                ),
-            ];
+        public override async Task<ImmutableArray<Frame>> Read(long after, CancellationToken cancellation)
+        {
+            var changes = await grains.FeedQueries.Changed(feed, after, Batch, cancellation);
+            return [.. changes.Select(it => it.IsAway ? RemovalFrame(it.Entry) : EntryFrame(it.Entry))];
+        }
 
-        protected override async Task Wait(CancellationToken cancellation) =>
-            _version = (await grains.Feed(feed).Watch(_version, cancellation).WaitAsync(cancellation))?.Version
-                ?? _version;
+        protected override async Task Wait(CancellationToken cancellation)
+        {
+            var window = await grains.Feed(feed).Watch(_version, cancellation).WaitAsync(cancellation);
+            _version = window?.Version ?? _version;
+        }
+
+        private static Frame RemovalFrame(FeedEntry entry) =>
+            Frame.From(entry.Seq, "gone", new RemovedEntry(entry.Seq, entry.Update), entry.Update.Value);
+
+        private Frame EntryFrame(FeedEntry entry) =>
+            Frame.From(entry.Seq, "entry", FeedEntryResponse.Of(feed, entry, language), entry.Update.Value);
     }
 }

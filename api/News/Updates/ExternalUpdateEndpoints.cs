@@ -59,15 +59,15 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
         var update = await Find(owner, externalId, grains, cancellation);
         var outcome = await grains.Intake(owner).Mirror(write.Command, update, post, cancellation);
         var result = outcome.ToResult(it => ResponseOf(it, externalId), UpdateResponse.Full);
-        return outcome.Value is { Result: MirrorResult.Created } created
-            ? result with
-            {
-                Location = $"/v1/updates/{created.Update.Id}",
-            }
-            : result with
-            {
-                Status = StatusCodes.Status200OK,
-            };
+        if (outcome.Value is { Result: MirrorResult.Created } created)
+        {
+            return result with { Location = $"/v1/updates/{created.Update.Id}" };
+        }
+
+        return result with
+        {
+            Status = StatusCodes.Status200OK,
+        };
     }
 
     private static async Task<ApiResult<UpdateResponse>> Get(

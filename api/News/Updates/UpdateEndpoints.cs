@@ -22,6 +22,7 @@ internal sealed class UpdateEndpoints : IEndpoints
     public static ExportedKind Exported { get; } =
         ExportedKind.Of<UpdateView>(5, UpdateView.Changes, UpdateResponse.From);
 
+    // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/updates").Under(Chapter);
@@ -32,9 +33,7 @@ internal sealed class UpdateEndpoints : IEndpoints
         group.MapPut("/{id}/texts/{language}", PutText).Is(UpdateOperations.PutUpdateText);
         group.MapDelete("/{id}", DeleteDraft).Is(UpdateOperations.DeleteDraft);
         group.MapMethods("/{id}/revisions", Endpoints.Read, Revisions).Is(UpdateOperations.ListRevisions);
-        group
-            .MapMethods("/{id}/revisions/{number:int:min(1)}", Endpoints.Read, Revision)
-            .Is(UpdateOperations.GetRevision);
+        group.MapMethods("/{id}/revisions/{number:int:min(1)}", Endpoints.Read, Revision).Is(UpdateOperations.GetRevision);
         group.MapPost("/{id}/publish", Publish).Is(UpdateOperations.PublishUpdate);
         group.MapPut("/{id}/schedule", Schedule).Is(UpdateOperations.ScheduleUpdate);
         group.MapDelete("/{id}/schedule", Unschedule).Is(UpdateOperations.UnscheduleUpdate);
@@ -182,9 +181,8 @@ internal sealed class UpdateEndpoints : IEndpoints
         }
 
         var command = write.Command with { Expected = write.Command.Expected ?? found.Value.Version };
-        return (await update.Erase(command, "Deleted before it was published.", cancellation)).ToResult(_ =>
-            NoContent.It
-        );
+        var outcome = await update.Erase(command, "Deleted before it was published.", cancellation);
+        return outcome.ToResult(_ => NoContent.It);
     }
 
     private static Problem WasPublished { get; } =
@@ -208,13 +206,16 @@ internal sealed class UpdateEndpoints : IEndpoints
         }
 
         var outcome = await grains.Update(id).Revisions(caller, after, page.Fetch, cancellation);
-        return outcome.Succeeded
-            ? page.Of(
-                outcome.Value,
-                revision => revision.Number.ToString(CultureInfo.InvariantCulture),
-                RevisionSummaryResponse.From
-            )
-            : outcome.Refusal.ToProblem();
+        if (!outcome.Succeeded)
+        {
+            return outcome.Refusal.ToProblem();
+        }
+
+        return page.Of(
+            outcome.Value,
+            revision => revision.Number.ToString(CultureInfo.InvariantCulture),
+            RevisionSummaryResponse.From
+        );
     }
 
     private static async Task<ApiResult<RevisionResponse>> Revision(

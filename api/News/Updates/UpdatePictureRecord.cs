@@ -21,18 +21,23 @@ internal sealed record UpdatePictureRecord
     public string? Credit { get; init; }
 
     /// <summary>The pictures of an update; null for none.</summary>
-    public static ImmutableArray<UpdatePictureRecord>? AllOf(UpdateContent content) =>
-        content.Pictures.IsEmpty
-            ? null
-            :
-            [
-                .. content.Pictures.Select(picture => new UpdatePictureRecord
-                {
-                    Id = picture.Id,
-                    Caption = picture.Caption,
-                    Credit = picture.Credit,
-                }),
-            ];
+    public static ImmutableArray<UpdatePictureRecord>? AllOf(UpdateContent content)
+    {
+        if (content.Pictures.IsEmpty)
+        {
+            return null;
+        }
+
+        return
+        [
+            .. content.Pictures.Select(picture => new UpdatePictureRecord
+            {
+                Id = picture.Id,
+                Caption = picture.Caption,
+                Credit = picture.Credit,
+            }),
+        ];
+    }
 
     public UpdatePicture ToPicture() => new(Id, Caption, Credit);
 }

@@ -111,9 +111,10 @@ internal sealed class CentreEndpoints : IEndpoints
             () => grains.Centre(id).Get(cancellation),
             CentreResponse.From,
             async (Command command, CentreRequest current) =>
-                (await grains.Centre(id).Put(command, write.Body.ToProfile(current), cancellation)).ToResult(it =>
-                    CentreResponse.From(it).With(hours)
-                )
+            {
+                var outcome = await grains.Centre(id).Put(command, write.Body.ToProfile(current), cancellation);
+                return outcome.ToResult(it => CentreResponse.From(it).With(hours));
+            }
         );
     }
 
@@ -129,10 +130,11 @@ internal sealed class CentreEndpoints : IEndpoints
         Write<CloseCentreRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Centre(id).Close(write.Command, write.Body.Successor, cancellation)).ToResult(
-            CentreResponse.From
-        );
+    )
+    {
+        var outcome = await grains.Centre(id).Close(write.Command, write.Body.Successor, cancellation);
+        return outcome.ToResult(CentreResponse.From);
+    }
 
     private static async Task<ApiResult<CentreResponse>> Reopen(
         OrganisationId id,

@@ -21,16 +21,17 @@ internal sealed partial record CentrePatch : IMergePatch
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Logo { get; init; }
 
-    public CentreProfile ToProfile(CentreRequest current) =>
-        (
-            ApplyTo(current) with
-            {
-                Board = Board?.ApplyTo(current.Board ?? new()) ?? current.Board,
-                Contact = Contact?.ApplyTo(current.Contact ?? new()),
-                Picture = Picture,
-                Logo = Logo,
-            }
-        ).ToProfile();
+    public CentreProfile ToProfile(CentreRequest current)
+    {
+        var patched = ApplyTo(current) with
+        {
+            Board = Board?.ApplyTo(current.Board ?? new()) ?? current.Board,
+            Contact = Contact?.ApplyTo(current.Contact ?? new()),
+            Picture = Picture,
+            Logo = Logo,
+        };
+        return patched.ToProfile();
+    }
 }
 
 /// <summary>Changes to a centre's board. Omitted fields stay the same.</summary>

@@ -135,16 +135,21 @@ internal sealed partial record ContactRecord
 
     public CentreContact ToContact() => AddTextsTo(new(Telephone, Email, Address, OpeningHours));
 
-    public static ContactRecord? From(CentreContact? contact) =>
-        contact is null
-            ? null
-            : new ContactRecord
-            {
-                Telephone = contact.Telephone,
-                Email = contact.Email,
-                Address = contact.Address,
-                OpeningHours = contact.OpeningHours,
-            }.WithTextsOf(contact);
+    public static ContactRecord? From(CentreContact? contact)
+    {
+        if (contact is null)
+        {
+            return null;
+        }
+
+        return new ContactRecord
+        {
+            Telephone = contact.Telephone,
+            Email = contact.Email,
+            Address = contact.Address,
+            OpeningHours = contact.OpeningHours,
+        }.WithTextsOf(contact);
+    }
 }
 
 /// <summary>The state of a board's term.</summary>
@@ -174,16 +179,21 @@ internal sealed partial record BoardRecord
 
     public Board ToBoard() => AddTextsTo(new(Mandate, Seats, TermEnds));
 
-    public static BoardRecord? From(Board? board, bool isTermOver) =>
-        board is null
-            ? null
-            : new BoardRecord
-            {
-                Mandate = board.Mandate,
-                Seats = board.Seats,
-                TermEnds = board.TermEnds,
-                State = isTermOver ? BoardState.TermOver : BoardState.InOffice,
-            }.WithTextsOf(board);
+    public static BoardRecord? From(Board? board, bool isTermOver)
+    {
+        if (board is null)
+        {
+            return null;
+        }
+
+        return new BoardRecord
+        {
+            Mandate = board.Mandate,
+            Seats = board.Seats,
+            TermEnds = board.TermEnds,
+            State = isTermOver ? BoardState.TermOver : BoardState.InOffice,
+        }.WithTextsOf(board);
+    }
 }
 
 /// <summary>A centre. One that was closed has the time, and may have the centre to go to instead.</summary>
@@ -216,14 +226,21 @@ internal sealed partial record CentreResponse(
     /// <summary>
     /// The same centre with computed opening hours if nobody has written them as text. They change without a new version, so they show in the tag.
     /// </summary>
-    public CentreResponse With(ImmutableArray<HoursLine> hours) =>
-        Contact?.OpeningHours is { Length: > 0 } || hours.FirstOrDefault(it => it.Centre == Id) is not { } computed
-            ? this
-            : this with
-            {
-                Contact = (Contact ?? new()) with { OpeningHours = computed.Text },
-                Tag = new($"{Tag.Value[..^1]}-{EntityTag.Of(Encoding.UTF8.GetBytes(computed.Text)).Value[1..9]}\""),
-            };
+    public CentreResponse With(ImmutableArray<HoursLine> hours)
+    {
+        var hasWrittenHours = Contact?.OpeningHours is { Length: > 0 };
+        if (hasWrittenHours || hours.FirstOrDefault(it => it.Centre == Id) is not { } computed)
+        {
+            return this;
+        }
+
+        var digest = EntityTag.Of(Encoding.UTF8.GetBytes(computed.Text)).Value[1..9];
+        return this with
+        {
+            Contact = (Contact ?? new()) with { OpeningHours = computed.Text },
+            Tag = new($"{Tag.Value[..^1]}-{digest}\""),
+        };
+    }
 
     /// <summary>A term that ends changes what is shown without a new version, so it shows in the tag.</summary>
     public static CentreResponse From(CentreView view)

@@ -68,9 +68,13 @@ internal static class StaffEndpoints
     )
     {
         var outcome = await grains.PersonQueries.Staff(caller, id, page.After, page.Fetch, cancellation);
-        return outcome.Succeeded && page.Of(outcome.Value, it => it.Person.Value, ColleagueResponse.From) is var list
-            ? new StaffListResponse(list.Items, list.Next)
-            : outcome.Refusal.ToProblem();
+        if (!outcome.Succeeded)
+        {
+            return outcome.Refusal.ToProblem();
+        }
+
+        var list = page.Of(outcome.Value, it => it.Person.Value, ColleagueResponse.From);
+        return new StaffListResponse(list.Items, list.Next);
     }
 
     public static async Task<ApiResult<StaffResponse>> Put(
@@ -80,12 +84,13 @@ internal static class StaffEndpoints
         Write<StaffRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            await grains
-                .Person(person)
-                .ChangeRole(write.Command, new(id, (Role)write.Body.Role), leader.IsRequired, cancellation)
-        ).ToResult(_ => new StaffResponse(person, id, write.Body.Role));
+    )
+    {
+        var outcome = await grains
+            .Person(person)
+            .ChangeRole(write.Command, new(id, (Role)write.Body.Role), leader.IsRequired, cancellation);
+        return outcome.ToResult(_ => new StaffResponse(person, id, write.Body.Role));
+    }
 
     public static async Task<ApiResult<NoContent>> Delete(
         OrganisationId id,
@@ -94,8 +99,11 @@ internal static class StaffEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            await grains.Person(person).ChangeRole(write.Command, new(id, Role.None), leader.IsRequired, cancellation)
-        ).ToResult(_ => NoContent.It);
+    )
+    {
+        var outcome = await grains
+            .Person(person)
+            .ChangeRole(write.Command, new(id, Role.None), leader.IsRequired, cancellation);
+        return outcome.ToResult(_ => NoContent.It);
+    }
 }

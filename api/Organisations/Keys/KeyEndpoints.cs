@@ -109,12 +109,15 @@ internal sealed class KeyEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        return outcome is { Replayed: true, Value.Secret: var secret } && !await Holds(id, secret, grains, cancellation)
-            ? Gone
-            : outcome.ToResult(KeyResponse.From) with
-            {
-                Location = $"/v1/keys/{id}",
-            };
+        if (outcome is { Replayed: true, Value.Secret: var secret } && !await Holds(id, secret, grains, cancellation))
+        {
+            return Gone;
+        }
+
+        return outcome.ToResult(KeyResponse.From) with
+        {
+            Location = $"/v1/keys/{id}",
+        };
     }
 
     private static async Task<bool> Holds(
@@ -133,12 +136,9 @@ internal sealed class KeyEndpoints : IEndpoints
     )
     {
         var key = grains.ApiKey(id);
-        return (
-            await (
-                which.WithSuccessors
-                    ? key.RevokeWithSuccessors(write.Command, cancellation)
-                    : key.Revoke(write.Command, cancellation)
-            )
-        ).ToResult(_ => NoContent.It);
+        var outcome = which.WithSuccessors
+            ? await key.RevokeWithSuccessors(write.Command, cancellation)
+            : await key.Revoke(write.Command, cancellation);
+        return outcome.ToResult(_ => NoContent.It);
     }
 }

@@ -58,13 +58,16 @@ internal sealed record KeyBody
     public string? Purpose { get; init; }
 
     /// <summary>Why this role cannot have these scopes; null if it can.</summary>
-    public Problem? BeyondRole(ApiOperations operations) =>
-        (Scopes ?? []).All(scope => operations.PermissionsOf((Role)Role).Contains(scope.Name))
-            ? null
-            : ScopeBeyondRole with
-            {
-                Detail = $"The role has these scopes: {string.Join(", ", operations.PermissionsOf((Role)Role))}.",
-            };
+    public Problem? BeyondRole(ApiOperations operations)
+    {
+        if ((Scopes ?? []).All(scope => operations.PermissionsOf((Role)Role).Contains(scope.Name)))
+        {
+            return null;
+        }
+
+        var permissions = operations.PermissionsOf((Role)Role);
+        return ScopeBeyondRole with { Detail = $"The role has these scopes: {string.Join(", ", permissions)}." };
+    }
 
     public KeyRequest ToRequest() =>
         new(Label, Organisation, (Role)Role, Person, Limits(), Expires)

@@ -67,8 +67,9 @@ internal sealed class MemberEndpoints : IEndpoints
             () => grains.Member(id).Get(cancellation),
             MemberResponse.From,
             async (Command command, MemberRequest current) =>
-                (await grains.Member(id).Put(command, write.Body.ToProfile(current), cancellation)).ToResult(
-                    MemberResponse.From
-                )
+            {
+                var outcome = await grains.Member(id).Put(command, write.Body.ToProfile(current), cancellation);
+                return outcome.ToResult(MemberResponse.From);
+            }
         );
 }

@@ -36,19 +36,19 @@ internal static class MembershipEndpoints
     )
     {
         var network = await grains.Network(id).Get(cancellation);
-        return network.Refusal is { } refusal
-            ? refusal.ToProblem()
-            : filter.Page.Of(
-                await grains.NetworkQueries.Members(
-                    id,
-                    filter.ToFilter(caller),
-                    filter.Page.After,
-                    filter.Page.Fetch,
-                    cancellation
-                ),
-                membership => membership.Member.Value,
-                MembershipResponse.From
-            );
+        if (network.Refusal is { } refusal)
+        {
+            return refusal.ToProblem();
+        }
+
+        var memberships = await grains.NetworkQueries.Members(
+            id,
+            filter.ToFilter(caller),
+            filter.Page.After,
+            filter.Page.Fetch,
+            cancellation
+        );
+        return filter.Page.Of(memberships, membership => membership.Member.Value, MembershipResponse.From);
     }
 
     private static async Task<ApiResult<MembershipResponse>> Get(
@@ -57,10 +57,11 @@ internal static class MembershipEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.NetworkQueries.MembershipSeenBy(caller, id, member, cancellation)).ToResult(
-            MembershipResponse.From
-        );
+    )
+    {
+        var outcome = await grains.NetworkQueries.MembershipSeenBy(caller, id, member, cancellation);
+        return outcome.ToResult(MembershipResponse.From);
+    }
 
     private static async Task<ApiResult<MembershipResponse>> Invite(
         NetworkId id,
@@ -94,10 +95,11 @@ internal static class MembershipEndpoints
         Write<AcceptRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Membership(id, member).Accept(write.Command, write.Body.Since, cancellation)).ToResult(
-            MembershipResponse.From
-        );
+    )
+    {
+        var outcome = await grains.Membership(id, member).Accept(write.Command, write.Body.Since, cancellation);
+        return outcome.ToResult(MembershipResponse.From);
+    }
 
     private static async Task<ApiResult<MembershipResponse>> Leave(
         NetworkId id,

@@ -71,8 +71,9 @@ internal sealed class NetworkEndpoints : IEndpoints
             () => grains.Network(id).Get(cancellation),
             NetworkResponse.Of,
             async (Command command, NetworkRequest current) =>
-                (await grains.Network(id).Put(command, write.Body.ToProfile(current), cancellation)).ToResult(
-                    NetworkResponse.Of
-                )
+            {
+                var outcome = await grains.Network(id).Put(command, write.Body.ToProfile(current), cancellation);
+                return outcome.ToResult(NetworkResponse.Of);
+            }
         );
 }

@@ -30,14 +30,13 @@ internal sealed record NetworkRemovalResponse(NetworkId Network, string? Reason)
 
 internal static class NetworkRemovalEndpoints
 {
+    // csharpier-ignore
     public static void MapRemovals(this IEndpointRouteBuilder networks)
     {
         networks.MapPost("/{id}/updates/{update}/remove", RemoveUpdate).Is(NetworkOperations.RemoveUpdate);
         networks.MapPost("/{id}/activities/{activity}/remove", RemoveActivity).Is(NetworkOperations.RemoveActivity);
         networks.MapPost("/{id}/offerings/{offering}/remove", RemoveOffering).Is(NetworkOperations.RemoveOffering);
-        networks
-            .MapPost("/{id}/consultations/{consultation}/remove", RemoveConsultation)
-            .Is(NetworkOperations.RemoveConsultation);
+        networks.MapPost("/{id}/consultations/{consultation}/remove", RemoveConsultation).Is(NetworkOperations.RemoveConsultation);
     }
 
     private static async Task<ApiResult<NoContent>> RemoveUpdate(
@@ -46,10 +45,13 @@ internal static class NetworkRemovalEndpoints
         Write<NetworkRemovalRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (await grains.Update(update).RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation)).ToResult(
-            _ => NoContent.It
-        );
+    )
+    {
+        var outcome = await grains
+            .Update(update)
+            .RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation);
+        return outcome.ToResult(_ => NoContent.It);
+    }
 
     private static async Task<ApiResult<NoContent>> RemoveActivity(
         NetworkId id,
@@ -57,10 +59,13 @@ internal static class NetworkRemovalEndpoints
         Write<NetworkRemovalRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        (
-            await grains.Activity(activity).RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation)
-        ).ToResult(_ => NoContent.It);
+    )
+    {
+        var outcome = await grains
+            .Activity(activity)
+            .RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation);
+        return outcome.ToResult(_ => NoContent.It);
+    }
 
     private static async Task<ApiResult<NoContent>> RemoveOffering(
         NetworkId id,

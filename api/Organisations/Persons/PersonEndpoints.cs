@@ -73,12 +73,18 @@ internal sealed class PersonEndpoints : IEndpoints
         Write<PersonPatch> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        PersonRequest.IsImpossible(write.Body.Email is { Length: > 0 } email ? email : null)
-            ? PersonRequest.ImpossibleEmail
-            : (
-                await grains.Person(id).Correct(write.Command, new(write.Body.Name, write.Body.Email), cancellation)
-            ).ToResult(PersonResponse.From);
+    )
+    {
+        if (PersonRequest.IsImpossible(write.Body.Email is { Length: > 0 } email ? email : null))
+        {
+            return PersonRequest.ImpossibleEmail;
+        }
+
+        var outcome = await grains
+            .Person(id)
+            .Correct(write.Command, new(write.Body.Name, write.Body.Email), cancellation);
+        return outcome.ToResult(PersonResponse.From);
+    }
 
     private static async Task<ApiResult<PersonResponse>> Erase(
         PersonId id,
@@ -98,12 +104,8 @@ internal sealed class PersonEndpoints : IEndpoints
         var (presented, problem) = await tokens.Read(write.Body.Token, cancellation);
         if (presented is null)
         {
-            return problem!.Status == StatusCodes.Status401Unauthorized
-                ? IdentityRequest.TokenRefused with
-                {
-                    Detail = problem.Detail,
-                }
-                : problem;
+            var isRefused = problem!.Status == StatusCodes.Status401Unauthorized;
+            return isRefused ? IdentityRequest.TokenRefused with { Detail = problem.Detail } : problem;
         }
 
         if (presented.Issuer.About != IssuerKind.Persons)

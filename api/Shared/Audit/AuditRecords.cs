@@ -86,7 +86,7 @@ internal sealed record AuditListFilter(AuditFilter Filter, Page Page, long Befor
             period.To
         );
         var page = query.Page();
-        return new(new AuditListFilter(filter, page, Place(page.After)));
+        return new(new AuditListFilter(filter, page, PositionOf(page.After)));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
@@ -106,8 +106,13 @@ internal sealed record AuditListFilter(AuditFilter Filter, Page Page, long Befor
         builder.TakesPage();
     }
 
-    private static long Place(string? key) =>
-        key is null ? long.MaxValue
-        : long.TryParse(key, NumberStyles.None, CultureInfo.InvariantCulture, out var position) ? position
-        : 0;
+    private static long PositionOf(string? key)
+    {
+        if (key is null)
+        {
+            return long.MaxValue;
+        }
+
+        return long.TryParse(key, NumberStyles.None, CultureInfo.InvariantCulture, out var position) ? position : 0;
+    }
 }

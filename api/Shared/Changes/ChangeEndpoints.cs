@@ -26,13 +26,12 @@ internal sealed class ChangeEndpoints : IEndpoints
             "The server was restored from a backup, and your position is from before. Sync again, from `/v1/export`, or from `/v1/changes` without `after`."
         );
 
+    // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/changes").Under(Chapter);
         group.MapMethods("", Endpoints.Read, ListPublic).Is(ChangeOperations.ListChanges);
-        group
-            .MapMethods("/networks/{id}/members", Endpoints.Read, ListOfMembers)
-            .Is(ChangeOperations.ListChangesOfMembers);
+        group.MapMethods("/networks/{id}/members", Endpoints.Read, ListOfMembers).Is(ChangeOperations.ListChangesOfMembers);
     }
 
     private static Task<ApiResult<ChangeListResponse>> ListPublic(
@@ -48,10 +47,15 @@ internal sealed class ChangeEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        await grains.FeedQueries.MayRead(caller, FeedId.OfMembers(id), cancellation)
-            ? await List(id, filter, grains, cancellation)
-            : NotFound;
+    )
+    {
+        if (!await grains.FeedQueries.MayRead(caller, FeedId.OfMembers(id), cancellation))
+        {
+            return NotFound;
+        }
+
+        return await List(id, filter, grains, cancellation);
+    }
 
     private static async Task<ApiResult<ChangeListResponse>> List(
         NetworkId? membersOf,

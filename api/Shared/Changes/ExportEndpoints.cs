@@ -19,14 +19,12 @@ internal sealed class ExportEndpoints : IEndpoints
     /// <summary>The maximum time to create a page of the list.</summary>
     private static readonly TimeSpan longest = TimeSpan.FromSeconds(1);
 
+    // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/export").Under(ChangeEndpoints.Chapter);
         group.MapMethods("", Endpoints.Read, List).Is(ChangeOperations.ListExportParts);
-        group
-            .MapMethods("/{type}", Endpoints.Read, Get)
-            .Is(ChangeOperations.GetExportPart)
-            .AnswersFile(ExportedLines.MediaType);
+        group.MapMethods("/{type}", Endpoints.Read, Get).Is(ChangeOperations.GetExportPart).AnswersFile(ExportedLines.MediaType);
     }
 
     private static async Task<ApiResult<ExportResponse>> List(

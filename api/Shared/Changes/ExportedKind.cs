@@ -57,9 +57,9 @@ internal sealed record ExportedLines(byte[] Body, int Count, string? Last, bool 
     public static ExportedLines Of<TView>(ExportSlice<TView> slice, Func<TView, object> response)
     {
         using MemoryStream body = new();
-        foreach (var it in slice.Items)
+        foreach (var item in slice.Items)
         {
-            JsonSerializer.Serialize(body, response(it), Json.Options);
+            JsonSerializer.Serialize(body, response(item), Json.Options);
             body.WriteByte((byte)'\n');
         }
 

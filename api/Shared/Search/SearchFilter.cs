@@ -47,7 +47,7 @@ internal sealed partial record SearchFilter(Selection Selection, Page Page, Sear
                 selection,
                 page,
                 Place(page.After),
-                Wrong(selection.Words) is { } wrong
+                ErrorOf(selection.Words) is { } wrong
                     ? GatewayProblems.Query.With([KeyValuePair.Create("q", ImmutableArray.Create(wrong))])
                     : null
             )
@@ -75,10 +75,15 @@ internal sealed partial record SearchFilter(Selection Selection, Page Page, Sear
         builder.TakesPage();
     }
 
-    private static string? Wrong(string? words) =>
-        words is null ? "is required: the search words"
-        : TooShort().IsMatch(words) ? "must have at least two letters or digits before a *"
-        : null;
+    private static string? ErrorOf(string? words)
+    {
+        if (words is null)
+        {
+            return "is required: the search words";
+        }
+
+        return TooShort().IsMatch(words) ? "must have at least two letters or digits before a *" : null;
+    }
 
     [GeneratedRegex(@"(?<![\p{L}\p{M}\p{Nd}])[\p{L}\p{Nd}]\*", RegexOptions.CultureInvariant)]
     private static partial Regex TooShort();

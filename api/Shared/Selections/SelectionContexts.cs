@@ -55,11 +55,11 @@ internal sealed class SelectionContexts(SiteDirectory directory, TimeProvider cl
             "place" => "Check the spelling, or send a Norwegian postcode.",
             _ => $"`/v1/{unknown.Key}s` has the ids of all.",
         };
-        return problemOf(unknown.Key) is { } own
-            ? own with
-            {
-                Detail = $"There is no {unknown.Key} `{names}`. {advice}",
-            }
-            : GatewayProblems.Query.With([new(unknown.Key, [$"`{names}` is unknown. {advice.TrimEnd('.')}"])]);
+        if (problemOf(unknown.Key) is { } own)
+        {
+            return own with { Detail = $"There is no {unknown.Key} `{names}`. {advice}" };
+        }
+
+        return GatewayProblems.Query.With([new(unknown.Key, [$"`{names}` is unknown. {advice.TrimEnd('.')}"])]);
     }
 }

@@ -124,7 +124,7 @@ internal static class SelectionParameters
         };
 
     private static QueryParameter Text(string name, string description, int most = SelectionReader.Longest) =>
-        new(name, description, typeof(string), Most: most);
+        new(name, description, typeof(string), Maximum: most);
 
     /// <summary>The schema has one word, not an array: programs with a generated client depend on that type.</summary>
     private static QueryParameter Words(string name, string description, IReadOnlyList<string> words) =>

@@ -227,15 +227,14 @@ internal abstract record WeeklyRequest
         [
             ("$.from", From),
             ("$.until", Until),
-            .. (Exceptions ?? [])
-                .Index()
-                .SelectMany(it =>
+            .. (Exceptions ?? []).SelectMany(
+                (exception, index) =>
                     new[]
                     {
-                        ($"$.exceptions[{it.Index}].date", it.Item.Date),
-                        ($"$.exceptions[{it.Index}].until", it.Item.Until),
+                        ($"$.exceptions[{index}].date", exception.Date),
+                        ($"$.exceptions[{index}].until", exception.Until),
                     }
-                ),
+            ),
         ];
 
     public WeeklyTimes Week() =>

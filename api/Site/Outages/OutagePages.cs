@@ -28,14 +28,22 @@ internal sealed partial class OutagePages(
     /// The copy, if it has the page of a request and may answer it. Search engines get none: they keep a page through a 503, but drop it after a 200 that
     /// forbids indexing. Nor does a request for a certain position, which the copy may lack.
     /// </summary>
-    public DoorCopy? CopyFor(HttpRequest request) =>
-        keeper.Copy is { } copy
-        && (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))
-        && CopiedPages.KindOf(copy, request.Path.Value!) is not null
-        && !request.Headers.ContainsKey(ReadYourWritesMiddleware.Condition)
-        && !request.Headers.UserAgent.ToString().Contains("bot/", StringComparison.OrdinalIgnoreCase)
-            ? copy
-            : null;
+    public DoorCopy? CopyFor(HttpRequest request)
+    {
+        var isRead = HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method);
+        if (keeper.Copy is not { } copy || !isRead || CopiedPages.KindOf(copy, request.Path.Value!) is null)
+        {
+            return null;
+        }
+
+        if (request.Headers.ContainsKey(ReadYourWritesMiddleware.Condition))
+        {
+            return null;
+        }
+
+        var isCrawler = request.Headers.UserAgent.ToString().Contains("bot/", StringComparison.OrdinalIgnoreCase);
+        return isCrawler ? null : copy;
+    }
 
     /// <summary>The real answer to a request; null if the copy should answer instead.</summary>
     /// <param name="copy">The result of <see cref="CopyFor"/>.</param>

@@ -38,7 +38,8 @@ internal sealed partial class OutageProbe(
             {
                 var started = Call();
                 started.Ignore(); // it can fail after its result was given up
-                (call, result) = (started, InTime(started));
+                call = started;
+                result = InTime(started);
             }
 
             return result;

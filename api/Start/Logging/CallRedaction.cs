@@ -14,18 +14,25 @@ internal static partial class CallRedaction
     private static readonly PropertyInfo? body = message?.GetProperty("BodyObject");
 
     /// <summary>The values of a log entry, with messages replaced by a description; null if it contains no message.</summary>
-    public static LoggedValues? Without<TState>(TState state) =>
-        message is not null
-        && state is IReadOnlyList<KeyValuePair<string, object?>> values
-        && values.Any(it => message.IsInstanceOfType(it.Value))
-            ? new([
-                .. values.Select(it =>
-                    message.IsInstanceOfType(it.Value)
-                        ? KeyValuePair.Create<string, object?>(it.Key, Described(it.Value!))
-                        : it
-                ),
-            ])
-            : null;
+    public static LoggedValues? Without<TState>(TState state)
+    {
+        if (message is null || state is not IReadOnlyList<KeyValuePair<string, object?>> values)
+        {
+            return null;
+        }
+
+        if (!values.Any(it => message.IsInstanceOfType(it.Value)))
+        {
+            return null;
+        }
+
+        var redacted = values.Select(pair =>
+            message.IsInstanceOfType(pair.Value)
+                ? KeyValuePair.Create<string, object?>(pair.Key, Described(pair.Value!))
+                : pair
+        );
+        return new([.. redacted]);
+    }
 
     /// <summary>The exception, or a replacement without the content of the message.</summary>
     public static Exception? Without(Exception? exception)
@@ -54,9 +61,12 @@ internal static partial class CallRedaction
         };
 
     private static IEnumerable<string> Messages(Exception exception) =>
-        exception is AggregateException several ? several.InnerExceptions.SelectMany(Messages).Prepend(several.Message)
-        : exception.InnerException is { } inner ? Messages(inner).Prepend(exception.Message)
-        : [exception.Message];
+        exception switch
+        {
+            AggregateException several => several.InnerExceptions.SelectMany(Messages).Prepend(several.Message),
+            { InnerException: { } inner } => Messages(inner).Prepend(exception.Message),
+            _ => [exception.Message],
+        };
 
     private static string Cut(string text) =>
         Begins().Match(text) is { Success: true } found ? $"{text[..found.Index]}(left out)" : text;

@@ -50,14 +50,14 @@ internal sealed partial class LimitedLogger(ILogger inner, TimeProvider clock) :
             return;
         }
 
-        var said = CallRedaction.Without(exception);
+        var redactedException = CallRedaction.Without(exception);
         if (CallRedaction.Without(state) is { } values)
         {
-            inner.Log(logLevel, eventId, values, said, static (it, _) => it.ToString());
+            inner.Log(logLevel, eventId, values, redactedException, static (it, _) => it.ToString());
         }
         else
         {
-            inner.Log(logLevel, eventId, state, said, formatter);
+            inner.Log(logLevel, eventId, state, redactedException, formatter);
         }
     }
 

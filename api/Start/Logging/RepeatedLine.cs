@@ -3,11 +3,11 @@ namespace NetworkBackend.Api.Start.Logging;
 /// <summary>Limits a log entry to ten times a minute, and to once a minute while it exceeds that.</summary>
 internal sealed class RepeatedLine(TimeProvider clock)
 {
-    private const int Most = 10;
+    private const int MaxPerWindow = 10;
     private static readonly TimeSpan window = TimeSpan.FromMinutes(1);
     private readonly Lock _gate = new();
     private long _began = clock.GetTimestamp();
-    private int _most = Most;
+    private int _limit = MaxPerWindow;
     private int _written;
     private long _leftOut;
 
@@ -19,17 +19,20 @@ internal sealed class RepeatedLine(TimeProvider clock)
             leftOut = 0;
             if (clock.GetElapsedTime(_began) >= window)
             {
-                (_began, _written, _most) = (clock.GetTimestamp(), 0, _leftOut > 0 ? 1 : Most);
+                _began = clock.GetTimestamp();
+                _written = 0;
+                _limit = _leftOut > 0 ? 1 : MaxPerWindow;
             }
 
-            if (_written >= _most)
+            if (_written >= _limit)
             {
                 _leftOut++;
                 return false;
             }
 
             _written++;
-            (leftOut, _leftOut) = (_leftOut, 0);
+            leftOut = _leftOut;
+            _leftOut = 0;
             return true;
         }
     }

@@ -42,30 +42,26 @@ internal sealed partial record Option(PropertyInfo Property)
         var value = type switch
         {
             _ when type == typeof(string) => text,
-            _ when type == typeof(int) => int.TryParse(
-                text,
-                NumberStyles.None,
-                CultureInfo.InvariantCulture,
-                out var number
-            )
-                ? number
-                : null,
+            _ when type == typeof(int) => ParseNumber(text),
             _ when type == typeof(bool) => bool.TryParse(text, out var flag) ? flag : null,
             _ when type == typeof(Uri) => Uri.TryCreate(text, UriKind.Absolute, out var address) ? address : null,
-            _ when type == typeof(LogLevel) => Enum.TryParse<LogLevel>(text, true, out var level)
-            && !char.IsAsciiDigit(text[0])
-                ? level
-                : null,
-            _ when type == typeof(IReadOnlyList<string>) => text.Split(
-                ',',
-                StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries
-            ),
+            _ when type == typeof(LogLevel) => ParseLogLevel(text),
+            _ when type == typeof(IReadOnlyList<string>) => ParseList(text),
             _ => (object?)null,
         };
         return value is not null && Property.GetCustomAttributes<ValidationAttribute>().All(it => it.IsValid(value))
             ? value
             : throw new SiloRefusedException($"{givenAs} must be {Shape}, not '{text}'.");
     }
+
+    private static int? ParseNumber(string text) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+
+    private static LogLevel? ParseLogLevel(string text) =>
+        Enum.TryParse<LogLevel>(text, ignoreCase: true, out var level) && !char.IsAsciiDigit(text[0]) ? level : null;
+
+    private static string[] ParseList(string text) =>
+        text.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>A description of valid values.</summary>
     public string Shape =>

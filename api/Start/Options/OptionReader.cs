@@ -101,11 +101,13 @@ internal sealed class OptionReader
                 throw new SiloRefusedException($"{name} is given twice.");
             }
 
-            value ??=
-                option.IsFlag ? "true"
-                : ++i < arguments.Count ? arguments[i]
-                : throw new SiloRefusedException($"{name} needs a value.");
-            _values[option.Name] = option.Parse(value, name);
+            if (value is null && !option.IsFlag)
+            {
+                i++;
+                value = i < arguments.Count ? arguments[i] : throw new SiloRefusedException($"{name} needs a value.");
+            }
+
+            _values[option.Name] = option.Parse(value ?? "true", name);
         }
     }
 
@@ -161,15 +163,13 @@ internal sealed class OptionReader
                 File.ReadAllBytes(file),
                 new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true }
             );
-            return json.RootElement.TryGetProperty(Option.Section, out var section)
-                ?
-                [
-                    .. section
-                        .EnumerateObject()
-                        .Where(it => it.Value.ValueKind != JsonValueKind.Null)
-                        .Select(it => (it.Name, TextOf(it.Value))),
-                ]
-                : [];
+            if (!json.RootElement.TryGetProperty(Option.Section, out var section))
+            {
+                return [];
+            }
+
+            var settings = section.EnumerateObject().Where(it => it.Value.ValueKind != JsonValueKind.Null);
+            return [.. settings.Select(it => (it.Name, TextOf(it.Value)))];
         }
         catch (Exception e)
             when (e is IOException or UnauthorizedAccessException or JsonException or InvalidOperationException)

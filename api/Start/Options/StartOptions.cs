@@ -271,8 +271,8 @@ internal sealed record StartOptions
     private IEnumerable<Uri?> HearingAddresses =>
         (Hearings ?? "")
             .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
-            .Select(it =>
-                Uri.TryCreate(it, UriKind.Absolute, out var address) && address.Scheme is "http" or "https"
+            .Select(text =>
+                Uri.TryCreate(text, UriKind.Absolute, out var address) && address.Scheme is "http" or "https"
                     ? address
                     : null
             );

@@ -30,7 +30,8 @@ internal sealed partial class ServerCertificate
 
     private ServerCertificate(string certificate, string key)
     {
-        (_certificate, _key) = (certificate, key);
+        _certificate = certificate;
+        _key = key;
         _seen = Read();
         _shown = Made(_seen);
     }

@@ -13,15 +13,26 @@ internal static class ConsumerClaim
     private const string Authority = "iso6523-actorid-upis";
 
     /// <summary>The organisation number, nine digits; null if there is none.</summary>
-    public static string? NumberIn(JsonWebToken token) =>
-        token.TryGetPayloadValue<JsonElement>("consumer", out var consumer)
-        && Named(consumer, "identifier") is var inner
-        && (inner ?? consumer) is var identifier
-        && Text(identifier, "authority") == Authority
-        && Text(identifier, "id")?.Split(':') is ["0192" or "9908", { Length: 9 } number]
-        && number.All(char.IsAsciiDigit)
-            ? number
-            : null;
+    public static string? NumberIn(JsonWebToken token)
+    {
+        if (!token.TryGetPayloadValue<JsonElement>("consumer", out var consumer))
+        {
+            return null;
+        }
+
+        var identifier = Named(consumer, "identifier") ?? consumer;
+        if (Text(identifier, "authority") != Authority)
+        {
+            return null;
+        }
+
+        if (Text(identifier, "id")?.Split(':') is not ["0192" or "9908", { Length: 9 } number])
+        {
+            return null;
+        }
+
+        return number.All(char.IsAsciiDigit) ? number : null;
+    }
 
     private static string? Text(JsonElement from, string name) =>
         Named(from, name) is { ValueKind: JsonValueKind.String } value ? value.GetString() : null;

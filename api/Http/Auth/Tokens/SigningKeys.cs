@@ -54,7 +54,7 @@ internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimePr
             attempted = now;
             using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
             ending.CancelAfter(timeout);
-            held = new(await Ask(ending.Token), now);
+            held = new(await Download(ending.Token), now);
         }
         catch (Exception e)
             when (e
@@ -75,10 +75,11 @@ internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimePr
         }
     }
 
-    private async Task<ImmutableArray<SecurityKey>> Ask(CancellationToken cancellation)
+    private async Task<ImmutableArray<SecurityKey>> Download(CancellationToken cancellation)
     {
         using var metadata = JsonDocument.Parse(await http.GetByteArrayAsync(issuer.MetadataAddress, cancellation));
-        if (metadata.RootElement.GetProperty("issuer").GetString() is var name && name != issuer.Address)
+        var name = metadata.RootElement.GetProperty("issuer").GetString();
+        if (name != issuer.Address)
         {
             throw new InvalidOperationException(
                 $"what is described at {issuer.MetadataAddress} is the issuer '{name}'"

@@ -65,18 +65,14 @@ internal sealed class TokenCallers(IGrainFactory grains, ApiOperations operation
         }
 
         var outcome = await grains.Person(link.Person).ActingFor(link.Organisation ?? actingFor, cancellation);
-        return outcome.Succeeded
-            ? (
-                new(
-                    link.Person,
-                    outcome.Value.Organisation,
-                    outcome.Value.Role,
-                    [],
-                    presented.Credential(outcome.Value.Organisation, link.Credential)
-                ),
-                null
-            )
-            : (null, outcome.Refusal.ToProblem());
+        if (!outcome.Succeeded)
+        {
+            return (null, outcome.Refusal.ToProblem());
+        }
+
+        var credential = presented.Credential(outcome.Value.Organisation, link.Credential);
+        Caller caller = new(link.Person, outcome.Value.Organisation, outcome.Value.Role, Scopes: [], credential);
+        return (caller, null);
     }
 
     private async Task<(Caller? Caller, Problem? Problem)> Organisation(
@@ -91,27 +87,25 @@ internal sealed class TokenCallers(IGrainFactory grains, ApiOperations operation
             .Select(it => it[1])
             .ToArray();
         ImmutableArray<string> permissions = [.. ours.Where(operations.PermissionsOf(Role.Editor).Contains)];
-        var role =
-            ours.Contains(Writing) || !permissions.IsEmpty ? Role.Editor
-            : ours.Contains(Reading) ? Role.Reader
-            : Role.None;
-        if (role == Role.None)
+        var mayWrite = ours.Contains(Writing) || !permissions.IsEmpty;
+        if (!mayWrite && !ours.Contains(Reading))
         {
             return (null, NoScope);
         }
 
-        return await grains.MemberQueries.WithNumber(presented.Subject, cancellation) is not { } organisation
-                ? (null, UnknownOrganisation)
-            : actingFor is { } chosen && chosen != organisation ? (null, NotActingFor)
-            : (
-                new(
-                    null,
-                    organisation,
-                    role,
-                    ours.Contains(Writing) ? [] : permissions,
-                    presented.Credential(organisation)
-                ),
-                null
-            );
+        if (await grains.MemberQueries.WithNumber(presented.Subject, cancellation) is not { } organisation)
+        {
+            return (null, UnknownOrganisation);
+        }
+
+        if (actingFor is { } chosen && chosen != organisation)
+        {
+            return (null, NotActingFor);
+        }
+
+        var role = mayWrite ? Role.Editor : Role.Reader;
+        var scopes = ours.Contains(Writing) ? [] : permissions;
+        Caller caller = new(Person: null, organisation, role, scopes, presented.Credential(organisation));
+        return (caller, null);
     }
 }

@@ -101,34 +101,24 @@ internal sealed class TokenReader(
             return (null, Because(Reason(result.Exception)));
         }
 
-        if (
-            from.Issuer.Acr is { } levels
-            && !(
-                token.TryGetPayloadValue<string>("acr", out var level) && levels.Contains(level, StringComparer.Ordinal)
-            )
-        )
+        if (from.Issuer.Acr is { } levels && !HasLevel(token, levels))
         {
-            return (
-                null,
-                Because($"acr must be {string.Join(" or ", levels)}, so sign in at that level") with
-                {
-                    Challenge = Challenges.SignInAt(levels),
-                }
-            );
+            var problem = Because($"acr must be {string.Join(" or ", levels)}, so sign in at that level");
+            return (null, problem with { Challenge = Challenges.SignInAt(levels) });
         }
 
-        var subject = from.Issuer.About == IssuerKind.Persons ? token.Subject : ConsumerClaim.NumberIn(token);
-        return subject is not { Length: > 0 and <= 255 }
-            ? (
-                null,
-                Because(
-                    from.Issuer.About == IssuerKind.Persons
-                        ? "sub is missing"
-                        : "consumer is not a Norwegian organisation number"
-                )
-            )
-            : (new(from.Issuer, subject, Scopes(token)), null);
+        var isPerson = from.Issuer.About == IssuerKind.Persons;
+        var subject = isPerson ? token.Subject : ConsumerClaim.NumberIn(token);
+        if (subject is not { Length: > 0 and <= 255 })
+        {
+            return (null, Because(isPerson ? "sub is missing" : "consumer is not a Norwegian organisation number"));
+        }
+
+        return (new(from.Issuer, subject, Scopes(token)), null);
     }
+
+    private static bool HasLevel(JsonWebToken token, ImmutableArray<string> levels) =>
+        token.TryGetPayloadValue<string>("acr", out var level) && levels.Contains(level, StringComparer.Ordinal);
 
     public void Dispose()
     {

@@ -102,15 +102,15 @@ internal sealed class FieldTable(JsonElement document)
         JsonElement described
     )
     {
-        var text =
-            described.TryGetProperty("description", out var own) ? own.GetString()!
-            : Plain(schema).TryGetProperty("description", out var inherited) ? inherited.GetString()!
-            : "";
+        var text = DescriptionOf(described) ?? DescriptionOf(Plain(schema)) ?? "";
         rows.Append(
             CultureInfo.InvariantCulture,
             $"<tr><th scope=\"row\"><code>{WebUtility.HtmlEncode(name)}</code>{(isNeeded ? " <em>required</em>" : "")}</th><td>{(place is null ? "" : $"{place}, ")}{TypeOf(schema)}</td><td>{Layout.Marked(text)}{Limits(schema)}</td></tr>\n"
         );
     }
+
+    private static string? DescriptionOf(JsonElement element) =>
+        element.TryGetProperty("description", out var description) ? description.GetString() : null;
 
     private string TypeOf(JsonElement schema)
     {
@@ -120,11 +120,7 @@ internal sealed class FieldTable(JsonElement document)
         }
 
         var plain = Plain(schema);
-        var type = plain.TryGetProperty("type", out var types)
-            ? types.ValueKind == JsonValueKind.Array
-                ? string.Join(" or ", types.EnumerateArray().Select(it => it.GetString()).OrderBy(it => it == "null"))
-                : types.GetString()!
-            : "anything";
+        var type = plain.TryGetProperty("type", out var types) ? TypeNames(types) : "anything";
         var format =
             plain.TryGetProperty("format", out var form) && form.GetString() is "date" or "date-time"
                 ? $", {form}"
@@ -132,35 +128,36 @@ internal sealed class FieldTable(JsonElement document)
         return $"{type}{(schema.TryGetProperty("oneOf", out _) ? " or null" : "")}{format}";
     }
 
+    private static string TypeNames(JsonElement types) =>
+        types.ValueKind == JsonValueKind.Array
+            ? string.Join(" or ", types.EnumerateArray().Select(it => it.GetString()).OrderBy(it => it == "null"))
+            : types.GetString()!;
+
     private string Limits(JsonElement schema)
     {
         var plain = Plain(ItemsOf(schema) ?? schema);
-        var said = limits
-            .Where(it =>
-                plain.TryGetProperty(it.Rule, out var limit) && !(it.Rule == "minLength" && limit.GetInt32() == 0)
+        var phrases = limits
+            .Where(limit =>
+                plain.TryGetProperty(limit.Rule, out var value) && !(limit.Rule == "minLength" && value.GetInt32() == 0)
             )
-            .Select(it =>
-                it.Rule == "pattern"
-                    ? $"<code>{WebUtility.HtmlEncode(plain.GetProperty(it.Rule).GetString())}</code>"
-                    : string.Format(CultureInfo.InvariantCulture, it.Says, plain.GetProperty(it.Rule))
+            .Select(limit =>
+                limit.Rule == "pattern"
+                    ? $"<code>{WebUtility.HtmlEncode(plain.GetProperty(limit.Rule).GetString())}</code>"
+                    : string.Format(CultureInfo.InvariantCulture, limit.Says, plain.GetProperty(limit.Rule))
             )
             .ToList();
         if (Plain(schema).TryGetProperty("maxItems", out var mostItems))
         {
-            said.Add($"up to {mostItems} items");
+            phrases.Add($"up to {mostItems} items");
         }
 
         if (plain.TryGetProperty("enum", out var words))
         {
-            said.Add(
-                string.Join(
-                    " ",
-                    words.EnumerateArray().Select(it => $"<code>{WebUtility.HtmlEncode(it.ToString())}</code>")
-                )
-            );
+            var values = words.EnumerateArray().Select(it => $"<code>{WebUtility.HtmlEncode(it.ToString())}</code>");
+            phrases.Add(string.Join(" ", values));
         }
 
-        return said.Count == 0 ? "" : $"<small>{string.Join(", ", said)}</small>";
+        return phrases.Count == 0 ? "" : $"<small>{string.Join(", ", phrases)}</small>";
     }
 
     private JsonElement? ItemsOf(JsonElement schema) =>
@@ -170,8 +167,13 @@ internal sealed class FieldTable(JsonElement document)
     private JsonElement Plain(JsonElement schema) =>
         schema.TryGetProperty("oneOf", out var one) ? Resolve(one.EnumerateArray().Last()) : Resolve(schema);
 
-    private static string NameOf(JsonElement schema) =>
-        schema.TryGetProperty("$ref", out var reference) ? reference.GetString()!
-        : schema.TryGetProperty("oneOf", out var one) ? NameOf(one.EnumerateArray().Last())
-        : "";
+    private static string NameOf(JsonElement schema)
+    {
+        if (schema.TryGetProperty("$ref", out var reference))
+        {
+            return reference.GetString()!;
+        }
+
+        return schema.TryGetProperty("oneOf", out var one) ? NameOf(one.EnumerateArray().Last()) : "";
+    }
 }

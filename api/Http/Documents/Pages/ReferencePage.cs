@@ -138,12 +138,13 @@ internal sealed class ReferencePage(JsonElement document, Examples examples)
             .Where(it => it.Name[0] is '4' or '5')
             .Select(it => (it.Name, Response: members.Resolve(it.Value)))
             .Where(it => it.Response.TryGetProperty("content", out _))
-            .SelectMany(it =>
-                it.Response.GetProperty("content")
+            .SelectMany(status =>
+                status
+                    .Response.GetProperty("content")
                     .GetProperty("application/problem+json")
                     .GetProperty("examples")
                     .EnumerateObject()
-                    .Select(code => (Status: it.Name, Code: code.Name))
+                    .Select(code => (Status: status.Name, Code: code.Name))
             )
             .ToArray();
         if (codes.Length == 0)

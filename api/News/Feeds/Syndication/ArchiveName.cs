@@ -10,11 +10,18 @@ internal static class ArchiveName
     public static long? ReadNumber(string name) =>
         long.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out var n) && name[0] != '0' ? n : null;
 
-    public static ArchiveLink? Read(string name) =>
-        name.Split('-') is [var number, var cleared]
-        && long.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var n)
-        && long.TryParse(cleared, NumberStyles.None, CultureInfo.InvariantCulture, out var c)
-        && name == string.Create(CultureInfo.InvariantCulture, $"{n}-{c}")
-            ? new(n, c)
-            : null;
+    public static ArchiveLink? Read(string name)
+    {
+        if (
+            name.Split('-') is not [var first, var second]
+            || !long.TryParse(first, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            || !long.TryParse(second, NumberStyles.None, CultureInfo.InvariantCulture, out var cleared)
+        )
+        {
+            return null;
+        }
+
+        var isCanonical = name == string.Create(CultureInfo.InvariantCulture, $"{number}-{cleared}");
+        return isCanonical ? new(number, cleared) : null;
+    }
 }

@@ -20,10 +20,10 @@ internal sealed record Enclosure(string Url, string MediaType, long? Length, int
     /// <summary>The files of an entry, sound first.</summary>
     public static ImmutableArray<Enclosure> Of(SyndicatedEntry entry, string site) =>
         [
-            .. from it in entry.Media
-            where it.MediaType is not null
-            orderby it.Kind == MediaKind.Sound descending
-            select new Enclosure(it.Url, it.MediaType!, it.Length, it.Seconds, null),
+            .. entry
+                .Media.Where(it => it.MediaType is not null)
+                .OrderByDescending(it => it.Kind == MediaKind.Sound)
+                .Select(it => new Enclosure(it.Url, it.MediaType!, it.Length, it.Seconds, null)),
             .. entry.Files.Select(it => new Enclosure(site + FileUrls.Of(it), it.MediaType, it.Length, null, it.Name)),
         ];
 }

@@ -50,13 +50,16 @@ internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContex
             return SyndicationEndpoints.NoSuchArchive;
         }
 
-        return archive.Archive == link
-            ? Write(archive) with
-            {
-                IsArchive = true,
-                Links = null,
-            }
-            : SyndicationEndpoints.Cleared;
+        if (archive.Archive != link)
+        {
+            return SyndicationEndpoints.Cleared;
+        }
+
+        return Write(archive) with
+        {
+            IsArchive = true,
+            Links = null,
+        };
     }
 
     /// <summary>False if the list does not exist, or is hidden from the caller.</summary>

@@ -14,11 +14,10 @@ internal static class FeedNotices
             return output;
         }
 
-        foreach (
-            var centre in at.ClosedCentres.Where(it =>
-                it.Id == request.List.Feed?.Centre || request.Selection.Centres.Contains(it.Id)
-            )
-        )
+        var closedCentres = at.ClosedCentres.Where(it =>
+            it.Id == request.List.Feed?.Centre || request.Selection.Centres.Contains(it.Id)
+        );
+        foreach (var centre in closedCentres)
         {
             var notice = FeedOutputEntry.Of(ListNotices.Closed(centre, at), request);
             var newer = output.Entries.TakeWhile(it => it.Appeared > notice.Appeared).Count();
@@ -31,11 +30,14 @@ internal static class FeedNotices
 
         var needsPlaceholder =
             output.Entries.IsEmpty && request.Selection.WithPlaceholder && request.Format != FeedFormat.Html;
-        return needsPlaceholder
-            ? output with
-            {
-                Entries = [FeedOutputEntry.Of(ListNotices.Placeholder(at), request)],
-            }
-            : output;
+        if (!needsPlaceholder)
+        {
+            return output;
+        }
+
+        return output with
+        {
+            Entries = [FeedOutputEntry.Of(ListNotices.Placeholder(at), request)],
+        };
     }
 }

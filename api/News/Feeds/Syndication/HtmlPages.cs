@@ -47,6 +47,7 @@ internal static class HtmlPages
         var calendar = $"/calendars/all.ics{links.LanguageQuery}";
         var subscription = HtmlEncode($"webcal://{addresses.Site.Split("://")[^1]}{calendar}");
         var address = HtmlEncode(addresses.Of(NetworkBackend.Feeds.FeedId.All, FeedFormat.Rss) + links.LanguageQuery);
+        var opml = $"{HtmlEncode(addresses.Site)}/feeds.opml";
         var centres = List(says.Centres, feeds.Where(it => it.Feed.Centre is not null), addresses, words);
         var networks = List(says.Networks, feeds.Where(it => it.Feed.Network is not null), addresses, words);
         var topics = List(
@@ -78,9 +79,7 @@ internal static class HtmlPages
             <h2>{says.Email}</h2>
             <p>{says.EmailText} <a href="{links.Centres}">{says.EmailLink}</a></p>
             <details><summary>{says.Less}</summary>
-            {centres}{topics}{networks}<p><a type="text/x-opml" href="{HtmlEncode(
-                addresses.Site
-            )}/feeds.opml">{says.AllInOneFile}</a></p>
+            {centres}{topics}{networks}<p><a type="text/x-opml" href="{opml}">{says.AllInOneFile}</a></p>
             </details>
 
             """
@@ -105,10 +104,15 @@ internal static class HtmlPages
             ? SiteWords.In(words.Language).JointNews
             : NorwegianDates.Capital(words.TitleOf(feed));
 
-    private static string NameOf(FeedFormat format) =>
-        format == FeedFormat.Rss ? "RSS"
-        : format == FeedFormat.Atom ? "Atom"
-        : "JSON Feed";
+    private static string NameOf(FeedFormat format)
+    {
+        if (format == FeedFormat.Rss)
+        {
+            return "RSS";
+        }
+
+        return format == FeedFormat.Atom ? "Atom" : "JSON Feed";
+    }
 
     private static StringBuilder OtherFormats(Func<FeedFormat, string> self) =>
         new StringBuilder("<p>")
@@ -164,12 +168,20 @@ internal static class HtmlPages
     }
 
     /// <summary>Marks an imported update, with a link to the original.</summary>
-    private static string Origin(SyndicatedEntry entry, FeedWords words) =>
-        !entry.IsImported ? ""
-        : Uri.TryCreate(entry.Via, UriKind.Absolute, out var via)
-        && (via.Scheme == Uri.UriSchemeHttp || via.Scheme == Uri.UriSchemeHttps)
-            ? $" · {words.Imported}: <a rel=\"external\" href=\"{HtmlEncode(entry.Via)}\">{HtmlEncode(via.IdnHost)}</a>"
-        : $" · {words.Imported}";
+    private static string Origin(SyndicatedEntry entry, FeedWords words)
+    {
+        if (!entry.IsImported)
+        {
+            return "";
+        }
+
+        if (Uri.TryCreate(entry.Via, UriKind.Absolute, out var via) && via.Scheme is "http" or "https")
+        {
+            return $" · {words.Imported}: <a rel=\"external\" href=\"{HtmlEncode(entry.Via)}\">{HtmlEncode(via.IdnHost)}</a>";
+        }
+
+        return $" · {words.Imported}";
+    }
 
     /// <summary>A time in Norwegian local time.</summary>
     private static string Time(DateTimeOffset at, string language)

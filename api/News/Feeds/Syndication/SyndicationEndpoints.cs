@@ -58,72 +58,33 @@ internal sealed class SyndicationEndpoints : IEndpoints
 
     private static readonly string[] mediaTypes = [.. FeedFormat.All.Select(it => it.MediaType)];
 
+    // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
         var feeds = routes.Files.MapGroup("/feeds").Under(Chapter);
 
         // These come first, because "/{feed}.{format}" fits them too.
-        feeds
-            .MapMethods("/activities.rss", Endpoints.Read, GetActivities)
-            .Is(FeedOperations.GetActivityFeed)
-            .AnswersFile(FeedFormat.Rss.MediaType)
+        feeds.MapMethods("/activities.rss", Endpoints.Read, GetActivities).Is(FeedOperations.GetActivityFeed).AnswersFile(FeedFormat.Rss.MediaType)
             .WithOrder(-1);
-        feeds
-            .MapMethods("/activities.{format}", Endpoints.Read, GetAgenda)
-            .Is(SelectionOperations.GetAgendaFeed)
-            .AnswersFile(mediaTypes)
+        feeds.MapMethods("/activities.{format}", Endpoints.Read, GetAgenda).Is(SelectionOperations.GetAgendaFeed).AnswersFile(mediaTypes).WithOrder(-1);
+        feeds.MapMethods("/consultations.{format}", Endpoints.Read, GetConsultations).Is(SelectionOperations.GetConsultationFeed).AnswersFile(mediaTypes)
             .WithOrder(-1);
-        feeds
-            .MapMethods("/consultations.{format}", Endpoints.Read, GetConsultations)
-            .Is(SelectionOperations.GetConsultationFeed)
-            .AnswersFile(mediaTypes)
-            .WithOrder(-1);
-        feeds
-            .MapMethods("/responses.{format}", Endpoints.Read, GetResponses)
-            .Is(SelectionOperations.GetResponseFeed)
-            .AnswersFile(mediaTypes)
-            .WithOrder(-1);
-        feeds
-            .MapMethods("/{feed}.{format}", Endpoints.Read, GetShared)
-            .Is(FeedOperations.GetFeedFile)
-            .AnswersFile(mediaTypes);
-        feeds
-            .MapMethods("/{kind}/{key}.{format}", Endpoints.Read, GetOf)
-            .Is(FeedOperations.GetFeedFileOf)
-            .AnswersFile(mediaTypes);
-        feeds
-            .MapMethods("/networks/{id}/members.{format}", Endpoints.Read, GetOfMembers)
-            .Is(FeedOperations.GetFeedFileOfMembers)
-            .AnswersFile(mediaTypes);
-        feeds
-            .MapMethods("/{feed}/archives/{archive}.atom", Endpoints.Read, GetSharedArchive)
-            .Is(FeedOperations.GetFeedArchive)
+        feeds.MapMethods("/responses.{format}", Endpoints.Read, GetResponses).Is(SelectionOperations.GetResponseFeed).AnswersFile(mediaTypes).WithOrder(-1);
+        feeds.MapMethods("/{feed}.{format}", Endpoints.Read, GetShared).Is(FeedOperations.GetFeedFile).AnswersFile(mediaTypes);
+        feeds.MapMethods("/{kind}/{key}.{format}", Endpoints.Read, GetOf).Is(FeedOperations.GetFeedFileOf).AnswersFile(mediaTypes);
+        feeds.MapMethods("/networks/{id}/members.{format}", Endpoints.Read, GetOfMembers).Is(FeedOperations.GetFeedFileOfMembers).AnswersFile(mediaTypes);
+        feeds.MapMethods("/{feed}/archives/{archive}.atom", Endpoints.Read, GetSharedArchive).Is(FeedOperations.GetFeedArchive)
             .AnswersFile(FeedFormat.Atom.MediaType);
-        feeds
-            .MapMethods("/{kind}/{key}/archives/{archive}.atom", Endpoints.Read, GetArchiveOf)
-            .Is(FeedOperations.GetFeedArchiveOf)
+        feeds.MapMethods("/{kind}/{key}/archives/{archive}.atom", Endpoints.Read, GetArchiveOf).Is(FeedOperations.GetFeedArchiveOf)
             .AnswersFile(FeedFormat.Atom.MediaType);
-        feeds
-            .MapMethods("/networks/{id}/members/archives/{archive}.atom", Endpoints.Read, GetArchiveOfMembers)
-            .Is(FeedOperations.GetFeedArchiveOfMembers)
+        feeds.MapMethods("/networks/{id}/members/archives/{archive}.atom", Endpoints.Read, GetArchiveOfMembers).Is(FeedOperations.GetFeedArchiveOfMembers)
             .AnswersFile(FeedFormat.Atom.MediaType);
-        routes
-            .Files.MapMethods("/feeds.opml", Endpoints.Read, GetOpml)
-            .Is(FeedOperations.GetFeedDirectory)
-            .AnswersFile(OpmlList.MediaType)
-            .Under(Chapter)
-            .Cached();
-        routes
-            .Files.MapMethods("/feeds.html", Endpoints.Read, GetFeedsPage)
-            .Is(FeedOperations.GetFeedsPage)
-            .AnswersFile(FeedFormat.Html.MediaType)
-            .Under(Chapter)
-            .Cached();
-        routes
-            .Files.MapMethods("/updates/{id}.html", Endpoints.Read, GetUpdatePage)
-            .Is(FeedOperations.GetUpdatePage)
-            .AnswersFile(FeedFormat.Html.MediaType)
-            .Under(Chapter);
+        routes.Files.MapMethods("/feeds.opml", Endpoints.Read, GetOpml).Is(FeedOperations.GetFeedDirectory)
+            .AnswersFile(OpmlList.MediaType).Under(Chapter).Cached();
+        routes.Files.MapMethods("/feeds.html", Endpoints.Read, GetFeedsPage).Is(FeedOperations.GetFeedsPage)
+            .AnswersFile(FeedFormat.Html.MediaType).Under(Chapter).Cached();
+        routes.Files.MapMethods("/updates/{id}.html", Endpoints.Read, GetUpdatePage).Is(FeedOperations.GetUpdatePage)
+            .AnswersFile(FeedFormat.Html.MediaType).Under(Chapter);
     }
 
     private static Task<IResult> GetActivities(AgendaFeedFilter filter, FeedFiles files, HttpContext http) =>
