@@ -74,8 +74,8 @@ usual_filter() {
 system_of_rest='Size!=long'
 integration_of_rest='Size!=long&(Size=rest|Database=either)'
 
-# The folders of tests/integration with calendars, opening hours or deadlines.
-dated_areas=(Activities Consultations Organisations/OpenDoors Delivery/Attention Demo Desk Site)
+# The folders of tests/integration with calendars, opening hours or deadlines. Desk means every folder of that name.
+dated_areas=(integration/{Activities,Consultations,Organisations/OpenDoors,Delivery/Attention,Demo,Site} Desk)
 
 run_usual() {
   begin_installing postgresql
@@ -136,7 +136,7 @@ run_system() {
 # Runs the tests of the dated areas at their usual size, beginning at an instant: run_on LABEL INSTANT
 run_on() {
   local area filter
-  filter=$(for area in "${dated_areas[@]}"; do filter_for "integration/$area"; done | paste -sd '|')
+  filter=$(for area in "${dated_areas[@]}"; do filter_for "$area"; done | paste -sd '|')
   NETWORK_TEST_DAY=$2 NETWORK_TEST_LONG='' NETWORK_TEST_SOAK='' \
     start_tests "integration $1 (NETWORK_TEST_DAY=$2)" integration "($filter)&Size!=long"
   finish_tests

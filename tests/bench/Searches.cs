@@ -138,12 +138,12 @@ internal static class Searches
         var dated = start.AddMinutes(i);
         var number = SearchDocument.Number(dated, ThingKind.Activity, id);
         var labels = $"{SearchLabels.Kind(ThingKind.Activity)} {SearchLabels.Public} {SearchLabels.Language("nb")}";
+        var texts = JournalJson.Write(new[] { new SearchDocumentText("nb", null, title, text) });
+        var noLabels = JournalJson.Write(new SearchDocumentLabels([], [], []));
         yield return Statement.Of(
             $"""
             INSERT INTO search_document (number, kind, id, dated, texts, labels, terms)
-            VALUES ({number}, 'activity', {id}, {dated}, {JournalJson.Write(
-                new[] { new SearchDocumentText("nb", null, title, text) }
-            )}, {JournalJson.Write(new SearchDocumentLabels([], [], []))}, {$"{labels} {terms}"})
+            VALUES ({number}, 'activity', {id}, {dated}, {texts}, {noLabels}, {$"{labels} {terms}"})
             """
         );
         yield return isSqlite

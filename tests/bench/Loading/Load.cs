@@ -50,9 +50,9 @@ internal sealed class Load(HttpClient client, Size size, Action<Progress> report
             0,
             count,
             new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellation },
-            async (it, _) =>
+            async (item, _) =>
             {
-                await make(it);
+                await make(item);
                 report(new(what, Interlocked.Increment(ref done), count));
             }
         );
@@ -143,9 +143,9 @@ internal sealed class Load(HttpClient client, Size size, Action<Progress> report
             {
                 using HttpRequestMessage request = new(method, address);
                 request.Headers.TryAddWithoutValidation("Idempotency-Key", $"load/{key}");
-                if (condition is { } it)
+                if (condition is { } header)
                 {
-                    request.Headers.TryAddWithoutValidation(it.Name, it.Value);
+                    request.Headers.TryAddWithoutValidation(header.Name, header.Value);
                 }
 
                 request.Content = body is null ? null : System.Net.Http.Json.JsonContent.Create(body, body.GetType());

@@ -210,10 +210,10 @@ internal sealed class Plan(Size size)
             },
             [
                 .. invited
-                    .Select(it =>
+                    .Select(centre =>
                         (
-                            Centre(it),
-                            Draw($"answer{it}", n, 5) switch
+                            Centre(centre),
+                            Draw($"answer{centre}", n, 5) switch
                             {
                                 0 => "decline",
                                 1 => "",

@@ -1,5 +1,6 @@
 using NetworkBackend.Keys;
 using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Access;
 
@@ -69,7 +70,7 @@ public sealed partial class AccessStory
                             partners = (object[])[new { id = names["partner"], role = "commissioner" }, .. more],
                         },
                     },
-                    anyVersion
+                    IfMatch.Any
                 )
             ).IsStatus(200);
 

@@ -1,3 +1,5 @@
+using NetworkBackend.Tests.Gateway.Running;
+
 namespace NetworkBackend.Tests.Access;
 
 /// <summary>Member organisations in the centre's network.</summary>
@@ -17,7 +19,7 @@ public sealed partial class AccessStory
             await gateway.Operator.Patch(
                 ActivityPath,
                 new { inviteMembers = new[] { coOrganiser, invited, former } },
-                anyVersion
+                IfMatch.Any
             )
         ).IsStatus(200);
         (await gateway.Operator.Post($"{ActivityPath}/organisers/{coOrganiser}/accept", null)).IsStatus(200);
@@ -57,11 +59,11 @@ public sealed partial class AccessStory
         var path = $"/v1/activities/{names["hosted"]}";
         (await gateway.Operator.Post($"{path}/organisers/{coOrganiser}/accept", null)).IsStatus(200);
         (
-            await gateway.Operator.Patch(path, new { meetingUrl = "https://example.org/hemmelig-rom" }, anyVersion)
+            await gateway.Operator.Patch(path, new { meetingUrl = "https://example.org/hemmelig-rom" }, IfMatch.Any)
         ).IsStatus(200);
         (await gateway.Operator.Post($"{path}/organisers/{names["declined"]}/leave", null)).IsStatus(200);
-        (await gateway.Operator.Post($"{path}/confirm", null, anyVersion)).IsStatus(200);
-        (await gateway.Operator.Post($"{path}/open", null, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Post($"{path}/confirm", null, IfMatch.Any)).IsStatus(200);
+        (await gateway.Operator.Post($"{path}/open", null, IfMatch.Any)).IsStatus(200);
         await Made(
             $"{path}/registrations",
             new

@@ -25,7 +25,6 @@ internal sealed record Asking(string Name, string? Key, string Cookies, string S
 /// </summary>
 public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
     private static readonly (string, string) isNew = ("If-None-Match", "*");
     private static readonly DateTimeOffset later = new(2099, 3, 1, 12, 0, 0, TimeSpan.Zero);
 
@@ -210,15 +209,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
                 picture = names["picture"],
                 files = new[] { names["file"] },
                 material = new { kind = "report" },
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Utkastet til en sak",
-                        body = "Tekst.",
-                    },
-                },
+                texts = ExampleItems.InBokmal("Utkastet til en sak", "Tekst."),
             }
         );
         var recommended = new { items = new[] { new { text = "Utkastet", name = "Klinikken" } } };
@@ -226,19 +217,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         (
             await gateway.Operator.Post($"/v1/updates/{names["draft"]}/consents/{declined}", new { answer = "decline" })
         ).IsStatus(200);
-        var post = new
-        {
-            publish = false,
-            texts = new[]
-            {
-                new
-                {
-                    language = "nb",
-                    title = "Utkastet fra nettstedet",
-                    body = "",
-                },
-            },
-        };
+        var post = new { publish = false, texts = ExampleItems.InBokmal("Utkastet fra nettstedet", "") };
         (await gateway.Operator.Put($"/v1/external-updates/{home}/Utkastet", post)).IsStatus(201);
         (await gateway.Operator.Put($"/v1/external-updates/{home}/post-17", post)).IsStatus(201);
         names["deleted"] = (await RunningGateway.Draft(gateway.Operator, home, "Utkastet som ble slettet")).Text("id");
@@ -261,7 +240,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
             }
         );
         var edit = new { summary = "Endret etter invitasjonen." };
-        (await gateway.Operator.Patch($"/v1/activities/{names["proposed"]}", edit, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Patch($"/v1/activities/{names["proposed"]}", edit, IfMatch.Any)).IsStatus(200);
         (await gateway.Operator.Post($"/v1/activities/{names["proposed"]}/organisers/{declined}/leave", null)).IsStatus(
             200
         );
@@ -272,15 +251,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
                 owner = home,
                 kind = "drop-in",
                 access = "walk-in",
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Utkastet til et tilbud",
-                        body = "",
-                    },
-                },
+                texts = ExampleItems.InBokmal("Utkastet til et tilbud", ""),
             }
         );
     }
@@ -288,16 +259,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     /// <summary>A joint response that is being written.</summary>
     private async Task<string> Response(string name, string text)
     {
-        names[name] = await Made(
-            "/v1/consultations",
-            new
-            {
-                owner = names["home"],
-                title = "NOU",
-                issuer = "Departementet",
-                deadline = "2099-03-01T12:00",
-            }
-        );
+        names[name] = await Made("/v1/consultations", ExampleItems.Consultation(names["home"]));
         var there = $"/v1/consultations/{names[name]}";
         (await gateway.Operator.Post($"{there}/open", null)).IsStatus(200);
         (
@@ -380,8 +342,8 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         var there = $"/v1/activities/{names["activity"]}";
         (await gateway.Operator.Post($"{there}/organisers/{names["declined"]}/leave", null)).IsStatus(200);
         (await gateway.Operator.Post($"{there}/organisers/{names["left"]}/accept", null)).IsStatus(200);
-        (await gateway.Operator.Post($"{there}/confirm", null, anyVersion)).IsStatus(200);
-        (await gateway.Operator.Post($"{there}/open", null, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Post($"{there}/confirm", null, IfMatch.Any)).IsStatus(200);
+        (await gateway.Operator.Post($"{there}/open", null, IfMatch.Any)).IsStatus(200);
         (await seat.Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201);
         using var participant = await SignUp("Perolav Strand", "perolav@senteret.example");
         replacedCode = CodeOf(participant);
@@ -404,7 +366,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         return visitor;
     }
 
-    private static string CodeOf(Visitor visitor) => visitor.Address.Split('?')[0].Split('/')[3];
+    private static string CodeOf(Visitor visitor) => visitor.Path.Split('/')[3];
 
     /// <summary>Minutes and notes, corrected after the first version.</summary>
     private async Task Minutes(string there)
@@ -450,43 +412,20 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     {
         names["reported"] = await Made(
             "/v1/activities",
-            new
-            {
-                owner = names["home"],
-                kind = "course",
-                title = "Fjorårets kurs",
-                format = "digital",
-                period = "2020-01",
-                pools = new { digital = new { } },
-            }
+            ExampleItems.Activity(names["home"], title: "Fjorårets kurs", format: "digital", period: "2020-01")
         );
         var there = $"/v1/activities/{names["reported"]}";
-        (await gateway.Operator.Post($"{there}/confirm", null, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Post($"{there}/confirm", null, IfMatch.Any)).IsStatus(200);
         await Minutes(there);
-        (await gateway.Operator.Post($"{there}/hold", null, anyVersion)).IsStatus(200);
-        (await gateway.Operator.Post($"{there}/report", null, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Post($"{there}/hold", null, IfMatch.Any)).IsStatus(200);
+        (await gateway.Operator.Post($"{there}/report", null, IfMatch.Any)).IsStatus(200);
 
         names["corrected"] = (await RunningGateway.Draft(gateway.Operator, names["home"], "Uredigert sak")).Text("id");
         var update = $"/v1/updates/{names["corrected"]}";
         (
-            await gateway.Operator.Patch(
-                update,
-                new
-                {
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Rettet sak",
-                            body = "",
-                        },
-                    },
-                },
-                anyVersion
-            )
+            await gateway.Operator.Patch(update, new { texts = ExampleItems.InBokmal("Rettet sak", "") }, IfMatch.Any)
         ).IsStatus(200);
-        (await gateway.Operator.Post($"{update}/publish", null, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Post($"{update}/publish", null, IfMatch.Any)).IsStatus(200);
     }
 
     /// <summary>What operations need that show none of this.</summary>
@@ -506,18 +445,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         (
             await gateway.Operator.Put(
                 $"/v1/pages/{names["page"]}",
-                new
-                {
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Om oss",
-                            body = "Tekst.",
-                        },
-                    },
-                },
+                new { texts = ExampleItems.InBokmal("Om oss", "Tekst.") },
                 isNew
             )
         ).IsStatus(201);

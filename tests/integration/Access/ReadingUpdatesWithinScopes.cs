@@ -74,15 +74,7 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
     public async Task does_not_copy_unreported_minutes_into_a_draft()
     {
         var centre = await gateway.Centre();
-        var proposed = new
-        {
-            owner = centre,
-            kind = "course",
-            title = "Kurs",
-            format = "digital",
-            period = "2020-01",
-            pools = new { digital = new { } },
-        };
+        var proposed = ExampleItems.Activity(centre, format: "digital", period: "2020-01");
         var activity = (await gateway.Operator.Post("/v1/activities", proposed)).IsStatus(201).Text("id");
         (
             await gateway.Operator.Put(
@@ -113,24 +105,11 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
         var inside = (
             await gateway.Operator.Post(
                 "/v1/updates",
-                new
-                {
-                    owner = centre,
-                    networks = new[] { network },
-                    audience = "members",
-                    publish = true,
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = centre,
-                            body = "Tekst.",
-                        },
-                    },
-                }
+                ExampleItems.Update(centre, centre, audience: "members", networks: [network], publish: true)
             )
-        ).IsStatus(201).Text("id");
+        )
+            .IsStatus(201)
+            .Text("id");
         var key = await gateway.KeyFor(centre, "leader", permission);
         foreach (
             var path in new[]

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Tests.Faults.Kills;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
 
@@ -22,21 +23,7 @@ public class PublishingAcrossSilos
         var update = await Post(
             cluster,
             "/v1/updates",
-            new
-            {
-                owner = "fjord",
-                inviteCentres = new[] { "fjell" },
-                publish = true,
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Åpen dag",
-                        body = "Velkommen!",
-                    },
-                },
-            }
+            ExampleItems.Update("fjord", "Åpen dag", body: "Velkommen!", inviteCentres: ["fjell"], publish: true)
         );
         var id = update.GetProperty("id").GetString()!;
         Assert.Equal([id], await Reader.Feed(cluster.Client, "centres/fjord"));

@@ -198,7 +198,7 @@ public sealed class TryingTheDemo : IAsyncLifetime
         await newcomer.Press("Publiser", ("tittel-nb", "Hilsen fra rådhuset"), ("tekst-nb", "Velkommen."));
         await newcomer.Follow("Mjøsa");
         await newcomer.Follow("Driv et nettverk.");
-        Assert.Contains("Hilsen fra rådhuset", newcomer.Text, StringComparison.Ordinal);
+        newcomer.Shows("Hilsen fra rådhuset");
     }
 
     private async Task IsNoOperator(Visitor newcomer)
@@ -211,7 +211,7 @@ public sealed class TryingTheDemo : IAsyncLifetime
 
         await newcomer.Open($"/logg-inn?kode={await gateway.Services.GetRequiredService<FirstOperator>().Link(none)}");
         await newcomer.Press("Logg inn");
-        Assert.Contains("Demonettverket er lastet inn", newcomer.Text, StringComparison.Ordinal);
+        newcomer.Shows("Demonettverket er lastet inn");
     }
 
     private async Task<string[]> TitlesInFeed(string centre)

@@ -1,3 +1,5 @@
+using NetworkBackend.Tests.UnsavedTexts.Desk;
+
 namespace NetworkBackend.Tests.Desk;
 
 /// <summary>Steps in the form of an activity, for tests that are about something else.</summary>

@@ -14,7 +14,7 @@ public class ChangingTheSame(RunningGateway gateway)
         var (one, other) = await Colleagues();
         using var disposed = one;
         using var alsoDisposed = other;
-        await one.Open($"{one.Address.Split('?')[0]}/aktiviteter/ny");
+        await one.Open($"{one.Path}/aktiviteter/ny");
         await one.Press(
             "Lagre",
             ("tittel", "Kaffe"),
@@ -39,7 +39,7 @@ public class ChangingTheSame(RunningGateway gateway)
         var (one, other) = await Colleagues();
         using var disposed = one;
         using var alsoDisposed = other;
-        await one.Open($"{one.Address.Split('?')[0]}/aktiviteter/ny");
+        await one.Open($"{one.Path}/aktiviteter/ny");
         await one.Press(
             "Lagre",
             ("tittel", "Kaffe"),
@@ -65,7 +65,7 @@ public class ChangingTheSame(RunningGateway gateway)
         var (one, other) = await Colleagues();
         using var disposed = one;
         using var alsoDisposed = other;
-        await one.Open($"{one.Address.Split('?')[0]}/aktiviteter/ny");
+        await one.Open($"{one.Path}/aktiviteter/ny");
         await one.Press("Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"));
         await other.Open(one.Address);
         await one.PublishActivity();
@@ -76,7 +76,7 @@ public class ChangingTheSame(RunningGateway gateway)
             ("til", "2099-01-20T20:00"),
             ("om", "Vi prater.")
         );
-        Assert.Contains("Aktiviteten er publisert i mellomtiden", other.Text, StringComparison.Ordinal);
+        other.Shows("Aktiviteten er publisert i mellomtiden");
         await other.Press("Lagre");
 
         Assert.Equal("Vi prater.", Field(other, "om"));
@@ -86,14 +86,14 @@ public class ChangingTheSame(RunningGateway gateway)
     public async Task does_not_blame_others_for_what_somebody_saved_in_another_tab()
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
-        await writer.Open($"{writer.Address.Split('?')[0]}/senteret");
+        await writer.Open($"{writer.Path}/senteret");
         var tab = writer.Page;
         await writer.Press("Lagre", ("om", "Åpent for alle."), ("telefon", "62 00 00 00"));
         writer.Page = tab;
 
         await writer.Press("Lagre", ("om", "Alle kan komme."), ("sted", "Hamar"));
 
-        Assert.Contains("Du har selv lagret her kl.", writer.Text, StringComparison.Ordinal);
+        writer.Shows("Du har selv lagret her kl.");
         Assert.Equal("62 00 00 00", Field(writer, "telefon"));
         await writer.Press("Lagre");
         Assert.Equal("Alle kan komme.\n\nÅpent for alle.", Field(writer, "om"));
@@ -107,10 +107,10 @@ public class ChangingTheSame(RunningGateway gateway)
         var (one, other) = await Colleagues();
         using var disposed = one;
         using var alsoDisposed = other;
-        await one.Open($"{one.Address.Split('?')[0]}/senteret");
+        await one.Open($"{one.Path}/senteret");
         var form = one.Page;
         await one.Press("Lagre", ("om", "Alle kan komme."));
-        await other.Open(one.Address.Split('?')[0]);
+        await other.Open(one.Path);
         await other.Press("Lagre", ("om", "Ring først."));
 
         one.Page = form;
@@ -128,18 +128,12 @@ public class ChangingTheSame(RunningGateway gateway)
         var activity = (
             await gateway.Operator.Post(
                 "/v1/activities",
-                new
-                {
-                    owner = one.Address.Split('/')[2].Split('?')[0],
-                    kind = "gathering",
-                    title = "Gruppe",
-                    format = "physical",
-                    period = "2025-10",
-                    pools = new { physical = new { } },
-                }
+                ExampleItems.Activity(one.CurrentOrganisation, title: "Gruppe", kind: "gathering", period: "2025-10")
             )
-        ).IsStatus(201).Text("id");
-        await one.Open($"{one.Address.Split('?')[0]}/aktiviteter/{activity}/referat");
+        )
+            .IsStatus(201)
+            .Text("id");
+        await one.Open($"{one.Path}/aktiviteter/{activity}/referat");
         await one.Press("Lagre", ("tekst-tekst", "Først.\n\nSå.\n\nTil slutt."));
         await other.Open(one.Address);
         await one.Press("Lagre", ("tekst-tekst", "Først hilste vi.\n\nSå.\n\nTil slutt."));
@@ -168,7 +162,7 @@ public class ChangingTheSame(RunningGateway gateway)
         var (one, other) = await Colleagues();
         using var disposed = one;
         using var alsoDisposed = other;
-        await one.Open($"{one.Address.Split('?')[0]}/apningstider");
+        await one.Open($"{one.Path}/apningstider");
         await one.Press("Lagre", ("fra-alle", "09:00"), ("til-alle", "15:00"));
         await other.Open(one.Address);
         await one.Press("Lagre", ("fra-0", "10:00"));
@@ -190,7 +184,7 @@ public class ChangingTheSame(RunningGateway gateway)
         using var disposed = one;
         using var alsoDisposed = other;
         var (first, second) = (gateway.Name("vaffel"), gateway.Name("bolle"));
-        await one.Open($"{one.Address.Split('?')[0]}/hjelpeord");
+        await one.Open($"{one.Path}/hjelpeord");
         await other.Open(one.Address);
         await Entry(one, "", ("ord", first), ("til-0", "116 123"));
         await Entry(other, "", ("ord", second), ("til-0", "116 123"));
@@ -198,11 +192,11 @@ public class ChangingTheSame(RunningGateway gateway)
 
         await one.Open(one.Address);
         await Entry(one, first, ("til-0", ""));
-        Assert.Contains("Skriv hva ordene skal føre til.", one.Text, StringComparison.Ordinal);
+        one.Shows("Skriv hva ordene skal føre til.");
         await Entry(one, first, ("ord", ""));
         await Entry(other, second, ("navn-0", "Ring"));
 
-        Assert.DoesNotContain(first, other.Text, StringComparison.Ordinal);
+        other.ShowsNo(first);
         Assert.Contains(Forms(other), element =>
             element.QuerySelector("[name=ord]")!.TextContent.Trim() == second
             && element.QuerySelector("[name=navn-0]")!.GetAttribute("value") == "Ring"

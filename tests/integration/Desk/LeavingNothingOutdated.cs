@@ -8,8 +8,6 @@ namespace NetworkBackend.Tests.Desk;
 [Collection("desk")]
 public class LeavingNothingOutdated(RunningGateway gateway)
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
-
     [Theory, InlineData("senteret"), InlineData("apningstider")]
     public async Task saves_the_number_and_the_hours_with_one_button(string page)
     {
@@ -27,7 +25,7 @@ public class LeavingNothingOutdated(RunningGateway gateway)
             );
 
             var hours = await gateway.Public.Get($"/v1/centres/{centre}/hours");
-            Assert.Contains("Lagret.", kari.Text, StringComparison.Ordinal);
+            kari.Shows("Lagret.");
             Assert.Contains(opens, hours.Said(), StringComparison.Ordinal);
             Assert.Equal(number, hours.Text("telephone"));
             Assert.Equal($"Fra {opens}", (await gateway.Public.Get($"/v1/centres/{centre}")).Text("summary"));
@@ -82,7 +80,7 @@ public class LeavingNothingOutdated(RunningGateway gateway)
 
         await kari.Press("Lagre", ("tittel-nb", "Prat for unge"));
 
-        Assert.Contains("men ikke teksten på engelsk", kari.Text, StringComparison.Ordinal);
+        kari.Shows("men ikke teksten på engelsk");
     }
 
     [Fact]
@@ -94,9 +92,9 @@ public class LeavingNothingOutdated(RunningGateway gateway)
         await kari.Press("Publiser", ("tittel-nn", "Fest"), ("tekst-nn", "Fredag, ikkje før."));
 
         await kari.Press("Lagre endringen", ("tekst-nb", "Torsdag."));
-        Assert.Contains("men ikke teksten på nynorsk", kari.Text, StringComparison.Ordinal);
+        kari.Shows("men ikke teksten på nynorsk");
         await kari.Press("Lagre endringen", ("tekst-nn", "Torsdag, ikkje før."));
-        Assert.DoesNotContain("men ikke teksten", kari.Text, StringComparison.Ordinal);
+        kari.ShowsNo("men ikke teksten");
     }
 
     [Theory, OnDatabases]
@@ -105,22 +103,9 @@ public class LeavingNothingOutdated(RunningGateway gateway)
         {
             var owner = await on.Centre();
             var tagged = await Announce(new { tags = new[] { owner } });
-            var edited = await Announce(
-                new
-                {
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Fagdag",
-                            body = "Egne ord.",
-                        },
-                    },
-                }
-            );
+            var edited = await Announce(new { texts = ExampleItems.InBokmal("Fagdag", "Egne ord.") });
 
-            (await on.Operator.Patch($"/v1/centres/{owner}", new { name = "Nyhuset" }, anyVersion)).IsStatus(200);
+            (await on.Operator.Patch($"/v1/centres/{owner}", new { name = "Nyhuset" }, IfMatch.Any)).IsStatus(200);
 
             Assert.Contains("Nyhuset", $"{(await on.Public.Get(tagged)).Json}", StringComparison.Ordinal);
             Assert.Contains("Egne ord.", $"{(await on.Public.Get(edited)).Json}", StringComparison.Ordinal);
@@ -129,23 +114,20 @@ public class LeavingNothingOutdated(RunningGateway gateway)
             {
                 var activity = await on.Operator.Post(
                     "/v1/activities",
-                    new
-                    {
+                    ExampleItems.Activity(
                         owner,
-                        kind = "seminar",
-                        title = "Fagdag",
-                        format = "physical",
-                        place = "Hamar",
-                        starts = "2099-09-15T09:00",
-                        ends = "2099-09-15T15:00",
-                        pools = new { physical = new { } },
-                    }
+                        "2099-09-15T09:00",
+                        "2099-09-15T15:00",
+                        "Fagdag",
+                        kind: "seminar",
+                        place: "Hamar"
+                    )
                 );
                 var id = activity.IsStatus(201).Text("id");
-                (await on.Operator.Post($"/v1/activities/{id}/confirm", null, anyVersion)).IsStatus(200);
+                (await on.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
                 var path = $"/v1/updates/{ActivityAnnouncement.IdFor(new(id))}";
                 await Tests.Waiting.Until(async () => (await on.Public.Get(path)).Status == 200);
-                (await on.Operator.Patch(path, change, anyVersion)).IsStatus(200);
+                (await on.Operator.Patch(path, change, IfMatch.Any)).IsStatus(200);
                 return path;
             }
         });

@@ -45,15 +45,7 @@ public sealed class LoadingPagesOnAPhone(RunningGateway gateway)
             ("Content-Type", "image/png")
         );
         var picture = uploaded.Text("id");
-        var texts = new[]
-        {
-            new
-            {
-                language = "nb",
-                title = "Tur",
-                body = "Vi gikk.",
-            },
-        };
+        var texts = ExampleItems.InBokmal("Tur", "Vi gikk.");
         var id = (
             await gateway.Operator.Post(
                 "/v1/updates",

@@ -1,5 +1,6 @@
 using NetworkBackend.Tests.Activities;
 using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.UnsavedTexts.Desk;
 
 namespace NetworkBackend.Tests.Desk;
 
@@ -14,11 +15,11 @@ public class PressingButtons(RunningGateway gateway)
         using var kari = await Visitor.For(gateway, await gateway.Centre());
         await kari.Follow("Skriv en sak");
         await kari.Press("Publiser", ("knapp", null), ("tittel-nb", "Tur"), ("tekst-nb", "Bli med."));
-        var item = kari.Address.Split('?')[0];
+        var item = kari.Path;
 
         await kari.Press("Publiser", ("knapp", "ukjent"), ("tittel-nb", "Lang tur"));
 
-        Assert.Contains("Ingenting er endret", kari.Text, StringComparison.Ordinal);
+        kari.Shows("Ingenting er endret");
         var stored = await gateway.Operator.Get($"/v1/updates/{item.Split('/')[^1]}");
         Assert.Equal(
             ("draft", "Tur"),
@@ -49,18 +50,18 @@ public class PressingButtons(RunningGateway gateway)
             "Begynn å skrive",
             kari.Page.QuerySelectorAll("main :is(button, .button):not(.quiet):not([hidden])").Single().TextContent
         );
-        Assert.DoesNotContain("Hvem har svart", kari.Text, StringComparison.Ordinal);
+        kari.ShowsNo("Hvem har svart");
 
         await kari.Press("Send kommentar", ("kommentar", "Spør Navngitt."));
         await kari.Press("Slett for godt");
-        Assert.DoesNotContain("Navngitt", kari.Text, StringComparison.Ordinal);
+        kari.ShowsNo("Navngitt");
         await kari.Follow("Begynn å skrive");
         await kari.Press("Lagre", ("tekst-del", "Navngitt mener."));
         await kari.Press("Lagre", ("tekst-del", "Vi mener."));
         await kari.Press("Slett for godt");
         await kari.Follow("Tidligere versjoner");
         await kari.Open($"{kari.Address}/2");
-        Assert.Contains("Slettet", kari.Text, StringComparison.Ordinal);
+        kari.Shows("Slettet");
     }
 
     [Fact]
@@ -78,12 +79,12 @@ public class PressingButtons(RunningGateway gateway)
         );
         Assert.Equal(422, kari.Status);
         await kari.PublishActivity(("fra", "2099-03-17T10:00"), ("til", "2099-03-17T13:00"), ("dato-2", "2099-03-10"));
-        Assert.Contains("må komme etter", kari.Text, StringComparison.Ordinal);
+        kari.Shows("må komme etter");
 
         // The clocks change before the last time.
         await kari.PublishActivity(("dato-2", "2099-03-26"), ("ganger", "3"));
 
-        var course = await gateway.Public.Get($"/v1/activities/{kari.Address.Split('/', '?')[4]}");
+        var course = await gateway.Public.Get($"/v1/activities/{kari.CurrentId}");
         Assert.Equal("open", course.IsStatus(200).Text("state"));
         Assert.Equal(
             ["rus", "søvn"],
@@ -106,7 +107,7 @@ public class PressingButtons(RunningGateway gateway)
         await kari.Open($"/desk/{centre}/aktiviteter/ny");
         var (starts, ends) = (TypedTime.Of(TypedTime.Soon), TypedTime.Of(TypedTime.Soon.AddHours(3)));
         await kari.PublishActivity(("tittel", "Tur"), ("om", "Med Navngitt"), ("fra", starts), ("til", ends));
-        var activity = kari.Address.Split('?')[0];
+        var activity = kari.Path;
         await kari.Open($"{activity}/folk");
         foreach (var name in new[] { "Åse", "Ola" })
         {
@@ -154,7 +155,7 @@ public class PressingButtons(RunningGateway gateway)
         await kari.Press(kari.Page.QuerySelector("[value=avslutt]")!.TextContent);
         await kari.Follow("Hos Navngitt");
         await kari.Press("Slett for godt");
-        Assert.DoesNotContain("Navngitt", kari.Text, StringComparison.Ordinal);
+        kari.ShowsNo("Navngitt");
 
         await kari.Open($"/desk/{centre}/saker/ny");
         await kari.Press("Publiser", ("tittel-nb", "Tur"), ("tekst-nb", "Bli med."));

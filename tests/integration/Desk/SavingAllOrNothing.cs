@@ -6,6 +6,8 @@ using NetworkBackend.Proceedings;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Storage;
+using NetworkBackend.Tests.UnsavedTexts.Desk;
+using NetworkBackend.Tests.Updates.Desk;
 
 namespace NetworkBackend.Tests.Desk;
 
@@ -14,8 +16,6 @@ namespace NetworkBackend.Tests.Desk;
 [Trait("Size", "rest")]
 public class SavingAllOrNothing(RunningGateway gateway)
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
-
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
     [Theory, OnDatabases]
@@ -29,7 +29,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
             await kari.Press("Forhåndsvis", ("alt", "Et fjell"), ($"fil-ny-{file}", Pdf("andre")));
             Assert.Equal(("Et bål", 1), await Shown());
             await kari.Press("Lagre endringen", ("tittel-nb", ""));
-            Assert.Contains("Saken trenger en tittel", kari.Text, StringComparison.Ordinal);
+            kari.Shows("Saken trenger en tittel");
             Assert.Equal(("Et bål", 1), await Shown());
             await kari.Press("Lagre endringen", ("tittel-nb", "Fjelltur"));
             Assert.Equal(("Et fjell", 2), await Shown());
@@ -83,7 +83,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
         await kari.Open($"/desk/{centre}/aktiviteter/ny");
         await kari.Press("Lagre", ("tittel", "Tur"), ("spor", other), ("bilde", WritingTogether.Picture()));
         await kari.Press("Lagre", ("alt", "Et bål"));
-        var (activity, picture) = (IdOf(kari), Typist.ValueOf(kari, "bilde-id")!);
+        var (activity, picture) = (kari.CurrentId, Typist.ValueOf(kari, "bilde-id")!);
         await kari.Press("Lagre", ("alt", "Et fjell"), ("tittel", ""));
         Assert.Equal((422, "Et bål"), (kari.Status, await AltOf(gateway, picture)));
         await kari.Press("Lagre", ("tittel", "Tur"));
@@ -120,9 +120,9 @@ public class SavingAllOrNothing(RunningGateway gateway)
         using var kari = await Visitor.For(gateway, centre);
         await kari.Open($"/desk/{centre}/aktiviteter/ny");
         await kari.Press("Lagre", ("tittel", "Møte"));
-        PartSource source = new(new(IdOf(kari)), PartId.Minutes, Version: 0);
+        PartSource source = new(new(kari.CurrentId), PartId.Minutes, Version: 0);
         var (minutes, update) = (Grains.Proceedings(source.Activity), Grains.Update(new("upd-fromminutes1")));
-        Command command = new(new(null, new(centre), Role.Editor, [], null), gateway.Name("minutes"), "");
+        Command command = new(TestCaller.Editor(new(centre)), gateway.Name("minutes"), "");
         PartText text = new("Referat", "Første.");
 
         // The command was interrupted after its first step, and somebody has written on.
@@ -136,7 +136,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
             Assert.Equal(("Første.", isRepeated), (drafted.Value?.Content.Texts[0].Body.Trim(), drafted.Replayed));
         }
 
-        (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, IfMatch.Any)).IsStatus(200);
         var refused = await Grains
             .Update(new("upd-fromminutes2"))
             .DraftFromMinutes(command.Step("closed"), new(centre), source with { Version = 2 }, text, default);
@@ -151,7 +151,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
         using var kari = await Visitor.For(gateway, centre);
         await kari.Open($"/desk/{centre}/aktiviteter/ny");
         await kari.Press("Lagre", ("tittel", "Møte"));
-        var minutes = $"/desk/{centre}/aktiviteter/{IdOf(kari)}/referat";
+        var minutes = $"/desk/{centre}/aktiviteter/{kari.CurrentId}/referat";
         foreach (var (part, title) in new[] { ("/1", "Hva"), ("/2", "Hvem"), ("/1-1", "Bord"), ("", "Referat") })
         {
             await kari.Open(minutes + part);
@@ -172,7 +172,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
         var owner = await gateway.Centre();
         using var kari = await Visitor.For(gateway, owner);
         var (picture, file) = await PublishWithAttachments(kari);
-        var copyOf = IdOf(kari);
+        var copyOf = kari.CurrentId;
         await kari.Follow("Trekk saken tilbake");
         await kari.Press("Trekk saken tilbake", ("grunn", "Feil dato"));
         await kari.Press("Lag ny sak av denne");
@@ -251,7 +251,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
         Assert.Null(await Refusal(new { texts = Texts("") }));
 
         async Task<string?> Refusal(object patch) =>
-            await gateway.Operator.Patch(path, patch, anyVersion) is { Status: not 200 } reply
+            await gateway.Operator.Patch(path, patch, IfMatch.Any) is { Status: not 200 } reply
                 ? reply.Text("code")
                 : null;
     }
@@ -306,17 +306,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
             .GetProperty("alt")
             .GetString();
 
-    private static object[] Texts(string body) =>
-        [
-            new
-            {
-                language = "nb",
-                title = "Tur",
-                body,
-            },
-        ];
+    private static object[] Texts(string body) => ExampleItems.InBokmal("Tur", body);
 
     private static NamedFile Pdf(string content) => new(Encoding.UTF8.GetBytes($"%PDF-1.4 {content}"), "plan.pdf");
-
-    private static string IdOf(Visitor visitor) => visitor.Address.Split('/', '?')[4];
 }

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Pictures;
+using NetworkBackend.Tests.UnsavedTexts.Desk;
 
 namespace NetworkBackend.Tests.Desk;
 
@@ -35,7 +36,7 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
         );
 
         await kari.Open(item);
-        Assert.DoesNotContain("0011223344556677", kari.Text, StringComparison.Ordinal);
+        kari.ShowsNo("0011223344556677");
         await kari.Press("Publiser");
 
         Assert.Contains("Bli med.", kari.Page.QuerySelector("article")!.TextContent, StringComparison.Ordinal);
@@ -137,9 +138,7 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
     )
     {
         var fields = typed.UnionBy(form, it => it.Name).Where(it => it.Value is not null).ToDictionary();
-        return visitor.Send(
-            new(HttpMethod.Post, visitor.Address.Split('?')[0]) { Content = new FormUrlEncodedContent(fields) }
-        );
+        return visitor.Send(new(HttpMethod.Post, visitor.Path) { Content = new FormUrlEncodedContent(fields) });
     }
 
     /// <summary>Saves a draft, and returns what its untouched form sent in release 0.4.</summary>

@@ -69,10 +69,14 @@ public class DescribingTheApi(RunningGateway gateway)
 
     [Fact]
     public async Task names_every_parameter_of_an_address() =>
-        Assert.All(await Operations(), it =>
+        Assert.All(await Operations(), operation =>
             Assert.Equal(
-                it.Path.Split('{').Skip(1).Select(part => part[..part.IndexOf('}', StringComparison.Ordinal)]).Order(),
-                it.Operation.TryGetProperty("parameters", out var parameters)
+                operation
+                    .Path.Split('{')
+                    .Skip(1)
+                    .Select(part => part[..part.IndexOf('}', StringComparison.Ordinal)])
+                    .Order(),
+                operation.Operation.TryGetProperty("parameters", out var parameters)
                     ? parameters
                         .EnumerateArray()
                         .Where(parameter => parameter.GetProperty("in").GetString() == "path")
@@ -168,10 +172,12 @@ public class DescribingTheApi(RunningGateway gateway)
             from member in schema.Value.GetProperty("properties").EnumerateObject()
             where member.Value.TryGetProperty("items", out _)
             select (schema.Name, Member: member),
-            it =>
+            described =>
                 Assert.Matches(
                     "you leave out are|invitations stay",
-                    it.Member.Value.TryGetProperty("description", out var says) ? says.GetString() : it.Name
+                    described.Member.Value.TryGetProperty("description", out var says)
+                        ? says.GetString()
+                        : described.Name
                 )
         );
 
@@ -240,17 +246,19 @@ public class DescribingTheApi(RunningGateway gateway)
         var schemas = gateway.Description.Document.GetProperty("components").GetProperty("schemas");
         var members = schemas
             .EnumerateObject()
-            .SelectMany(it =>
-                Descendants(it.Value)
+            .SelectMany(schema =>
+                Descendants(schema.Value)
                     .Where(inner => inner.Name == "properties")
-                    .SelectMany(inner => inner.Value.EnumerateObject().Select(member => (Of: it.Name, Member: member)))
+                    .SelectMany(inner =>
+                        inner.Value.EnumerateObject().Select(member => (Of: schema.Name, Member: member))
+                    )
             )
             .ToArray();
         Assert.NotEmpty(members);
-        Assert.All(members, it =>
+        Assert.All(members, described =>
             Assert.True(
-                new[] { "type", "$ref", "oneOf" }.Any(name => it.Member.Value.TryGetProperty(name, out var _)),
-                $"{it.Of}.{it.Member.Name} can be anything"
+                new[] { "type", "$ref", "oneOf" }.Any(name => described.Member.Value.TryGetProperty(name, out var _)),
+                $"{described.Of}.{described.Member.Name} can be anything"
             )
         );
         Assert.Empty(

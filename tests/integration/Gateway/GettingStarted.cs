@@ -64,10 +64,10 @@ public partial class GettingStarted(RunningGateway gateway)
                 ("If-Match", draft.Tag!)
             )
         ).IsProblem(412, "precondition.failed");
-        (
-            await gateway.Operator.Put($"{there}/texts/se", new { title = "Káfea", body = "" }, ("If-Match", "*"))
-        ).IsStatus(200);
-        (await gateway.Operator.Put($"{there}/texts/xx", new { title = "X", body = "" }, ("If-Match", "*"))).IsProblem(
+        (await gateway.Operator.Put($"{there}/texts/se", new { title = "Káfea", body = "" }, IfMatch.Any)).IsStatus(
+            200
+        );
+        (await gateway.Operator.Put($"{there}/texts/xx", new { title = "X", body = "" }, IfMatch.Any)).IsProblem(
             422,
             "update.unknown_language"
         );

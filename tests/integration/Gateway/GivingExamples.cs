@@ -95,9 +95,9 @@ public class GivingExamples(RunningGateway gateway)
                 .GetProperty("schemas")
                 .EnumerateObject()
                 .Where(it => it.Value.TryGetProperty("examples", out var _)),
-            it =>
-                Assert.All(it.Value.GetProperty("examples").EnumerateArray(), example =>
-                    Assert.Empty(gateway.Description.Errors(example, it.Value))
+            schema =>
+                Assert.All(schema.Value.GetProperty("examples").EnumerateArray(), example =>
+                    Assert.Empty(gateway.Description.Errors(example, schema.Value))
                 )
         );
 

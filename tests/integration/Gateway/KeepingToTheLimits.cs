@@ -39,12 +39,12 @@ public class KeepingToTheLimits(RunningGateway gateway)
     }
 
     private static IEnumerable<JsonElement> Limited(JsonElement operation) =>
-        from it in operation.TryGetProperty("parameters", out var all) ? all.EnumerateArray() : default
-        where it.TryGetProperty("in", out var place) && place.GetString() == "query"
-        let schema = it.GetProperty("schema")
-        where it.GetProperty("name").GetString() is not ("centre" or "network" or "member") // lists of ids that have to exist
+        from parameter in operation.TryGetProperty("parameters", out var all) ? all.EnumerateArray() : default
+        where parameter.TryGetProperty("in", out var place) && place.GetString() == "query"
+        let schema = parameter.GetProperty("schema")
+        where parameter.GetProperty("name").GetString() is not ("centre" or "network" or "member") // lists of ids that have to exist
         where schema.TryGetProperty("maximum", out _) || schema.TryGetProperty("maxLength", out _)
-        select it;
+        select parameter;
 
     private static IEnumerable<(string Value, bool IsAllowed)> Values(JsonElement schema)
     {

@@ -142,8 +142,13 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     private string Text()
     {
         Reachable reachable = new();
-        return $"{{\n  \"errors\": {{\n{Lines(Declared.Errors)}\n  }},\n  \"operations\": {{\n{Lines(
-            endpoints.Select(NameOf).Distinct().ToDictionary(it => it, it => Codes(reachable, it).Order(StringComparer.Ordinal)))}\n  }}\n}}\n";
+        var operationLines = Lines(
+            endpoints
+                .Select(NameOf)
+                .Distinct()
+                .ToDictionary(it => it, it => Codes(reachable, it).Order(StringComparer.Ordinal))
+        );
+        return $"{{\n  \"errors\": {{\n{Lines(Declared.Errors)}\n  }},\n  \"operations\": {{\n{operationLines}\n  }}\n}}\n";
     }
 
     private static string Lines<T>(IEnumerable<KeyValuePair<string, T>> rows) =>

@@ -8,8 +8,6 @@ namespace NetworkBackend.Tests.Gateway;
 [Collection("gateway")]
 public class PatchingResources(RunningGateway gateway)
 {
-    private static readonly (string, string) any = ("If-Match", "*");
-
     [Fact]
     public async Task changes_only_the_named_fields_of_an_offering()
     {
@@ -21,9 +19,12 @@ public class PatchingResources(RunningGateway gateway)
             """{ "venue": "", "until": "", "tags": [] }""",
             """{ "venue": null, "until": null, "tags": [] }"""
         );
-        (await gateway.Operator.Patch(path, new { until = "2099-02-31" }, any)).IsStatus(422);
-        (await gateway.Operator.Patch(path, new { town = "Finnesikke" }, any)).IsProblem(422, "offering.no_such_place");
-        (await gateway.Operator.Patch(path, new { price = new string('x', 201) }, any)).IsStatus(400);
+        (await gateway.Operator.Patch(path, new { until = "2099-02-31" }, IfMatch.Any)).IsStatus(422);
+        (await gateway.Operator.Patch(path, new { town = "Finnesikke" }, IfMatch.Any)).IsProblem(
+            422,
+            "offering.no_such_place"
+        );
+        (await gateway.Operator.Patch(path, new { price = new string('x', 201) }, IfMatch.Any)).IsStatus(400);
         (await gateway.Operator.Patch(path, new { price = "1" }, ("If-Match", "\"1\""))).IsStatus(412);
         (await gateway.Operator.Post($"{path}/redactions", new { reason = "Et navn" })).IsProblem(
             409,
@@ -37,10 +38,10 @@ public class PatchingResources(RunningGateway gateway)
         var path = await Offering();
         var read = await gateway.Operator.Get(path);
         var body = JsonNode.Parse(read.Body)!.AsObject();
-        Assert.Equal(read.Tag, (await gateway.Operator.Put(path, body, any)).IsStatus(200).Tag);
+        Assert.Equal(read.Tag, (await gateway.Operator.Put(path, body, IfMatch.Any)).IsStatus(200).Tag);
         Assert.Equal("kaffe", (string?)body["tags"]![0]);
         body.Remove("tags");
-        Assert.Equal(read.Tag, (await gateway.Operator.Put(path, body, any)).IsStatus(200).Tag);
+        Assert.Equal(read.Tag, (await gateway.Operator.Put(path, body, IfMatch.Any)).IsStatus(200).Tag);
     }
 
     [Fact]
@@ -52,7 +53,7 @@ public class PatchingResources(RunningGateway gateway)
             gateway.Operator.Patch(
                 path,
                 new JsonObject { [field] = $"Ny {field}" },
-                any,
+                IfMatch.Any,
                 ("Idempotency-Key", $"patch-{field}")
             );
         Assert.All(await Task.WhenAll(fields.Select(Patch)), it => it.IsStatus(200));
@@ -83,7 +84,7 @@ public class PatchingResources(RunningGateway gateway)
                     board = new { seats = 5 },
                     site = "https://example.org",
                 },
-                any
+                IfMatch.Any
             )
         ).IsStatus(200);
         await Changes(
@@ -91,7 +92,7 @@ public class PatchingResources(RunningGateway gateway)
             """{ "contact": { "email": "" }, "site": "" }""",
             """{ "contact": { "telephone": "62 50 97 55 (dagtid)", "email": null, "address": "Storgata 1", "openingHours": null }, "site": null }"""
         );
-        (await gateway.Operator.Patch($"{path}/hours", new { visits = "walk-in" }, any)).IsProblem(
+        (await gateway.Operator.Patch($"{path}/hours", new { visits = "walk-in" }, IfMatch.Any)).IsProblem(
             404,
             "hours.not_found"
         );
@@ -125,9 +126,9 @@ public class PatchingResources(RunningGateway gateway)
         await Changes(path, """{ "place": "Hamar" }""");
         var body = JsonNode.Parse((await gateway.Operator.Get(path)).Body)!;
         Client beyondTheSchema = new(gateway.Operator.Http, gateway.Operator.Key); // the schema describes new texts
-        (await beyondTheSchema.Put(path, body, any)).IsStatus(200);
+        (await beyondTheSchema.Put(path, body, IfMatch.Any)).IsStatus(200);
         body["site"] = "HTTPS://example.org/c d";
-        (await gateway.Operator.Put(path, body, any)).IsStatus(400);
+        (await gateway.Operator.Put(path, body, IfMatch.Any)).IsStatus(400);
     }
 
     /// <summary>The resource is as before the patch, apart from the expected fields.</summary>
@@ -152,15 +153,7 @@ public class PatchingResources(RunningGateway gateway)
                 {
                     owner = await gateway.Centre(),
                     kind = "drop-in",
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Kafé",
-                            body = "Kom.",
-                        },
-                    },
+                    texts = ExampleItems.InBokmal("Kafé", "Kom."),
                     access = "walk-in",
                     town = "Hamar",
                     venue = "Huset",

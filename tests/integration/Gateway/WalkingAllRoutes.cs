@@ -100,10 +100,10 @@ public class WalkingAllRoutes(RunningGateway gateway)
     [Fact]
     public async Task is_refused_with_a_member_that_is_not_known() =>
         await ForAll(
-            it =>
-                it.Operation?.Permission is not null
-                && it.Operation.Name is not ("uploadPicture" or "uploadFile")
-                && it.Method is not ("GET" or "HEAD"),
+            route =>
+                route.Operation?.Permission is not null
+                && route.Operation.Name is not ("uploadPicture" or "uploadFile")
+                && route.Method is not ("GET" or "HEAD"),
             async (method, path, _) =>
             {
                 var reply = (await gateway.Operator.Send(method, path, Client.Raw("{\"createdAt\":1}"))).IsProblem(

@@ -61,12 +61,9 @@ public class WritingConditionally(RunningGateway gateway)
     public async Task changes_whatever_is_there()
     {
         var path = $"/v1/centres/{await gateway.Centre()}";
-        Assert.Equal(
-            200,
-            (await gateway.Operator.Put(path, new { kind = "local", name = "Ny" }, ("If-Match", "*"))).Status
-        );
+        Assert.Equal(200, (await gateway.Operator.Put(path, new { kind = "local", name = "Ny" }, IfMatch.Any)).Status);
         (
-            await gateway.Operator.Put("/v1/centres/not-there", new { kind = "local", name = "Ny" }, ("If-Match", "*"))
+            await gateway.Operator.Put("/v1/centres/not-there", new { kind = "local", name = "Ny" }, IfMatch.Any)
         ).IsProblem(412, "precondition.failed");
     }
 

@@ -93,10 +93,10 @@ public class MakingANetwork(RunningGateway gateway) : IClassFixture<RunningGatew
 
         var updates = (await All("updates")).ToDictionary(NumberOf);
         Assert.Equal(Enumerable.Range(0, size.Updates), updates.Keys.Order());
-        Assert.All(updates, it =>
+        Assert.All(updates, update =>
             Assert.Equal(
-                Expected(plan.Update(it.Key)),
-                (it.Value.GetProperty("state").GetString(), it.Value.GetProperty("revision").GetInt32())
+                Expected(plan.Update(update.Key)),
+                (update.Value.GetProperty("state").GetString(), update.Value.GetProperty("revision").GetInt32())
             )
         );
     }

@@ -61,7 +61,7 @@ public sealed class AnsweringInTheDemo
     private static async Task IsWritten(SiloHost silo)
     {
         var there = silo.Grains.Consultation(await Only(silo, ConsultationState.Open));
-        Caller editor = new(null, new OrganisationId("eksempel-mjosa"), Role.Editor, [], null);
+        var editor = TestCaller.Editor(new OrganisationId("eksempel-mjosa"));
         var response = (await there.Response(editor, none)).Value!;
         Assert.Equal((ResponseState.Drafting, 2), (response.State, response.Sections.Length));
         Assert.Equal("response.not_found", (await there.Response(Caller.Public, none)).Refusal?.Code);

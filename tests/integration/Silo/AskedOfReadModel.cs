@@ -15,9 +15,9 @@ internal sealed class AskedOfReadModel : IReadModel
     {
         var usual = services.Single(it => it.ServiceType == typeof(IReadModel)).ImplementationType!;
         services.Replace(
-            ServiceDescriptor.Singleton<IReadModel>(it =>
+            ServiceDescriptor.Singleton<IReadModel>(provider =>
             {
-                _behind = (IReadModel)ActivatorUtilities.CreateInstance(it, usual);
+                _behind = (IReadModel)ActivatorUtilities.CreateInstance(provider, usual);
                 return this;
             })
         );

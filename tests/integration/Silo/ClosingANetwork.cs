@@ -13,7 +13,7 @@ public sealed class ClosingANetwork
 {
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly NetworkId network = new("rogaland");
-    private static readonly Caller coordinator = new(null, new OrganisationId("kbt"), Role.Leader, [], null);
+    private static readonly Caller coordinator = TestCaller.Leader(new OrganisationId("kbt"));
     private static int commands;
 
     public static TheoryData<string, string> LastMoments =>
@@ -88,7 +88,7 @@ public sealed class ClosingANetwork
     private static async Task<(string What, string? Code)[]> Everything(SiloHost silo, string round)
     {
         IMembershipGrain Of(string member) => silo.Grains.Membership(network, new(member));
-        Caller Leader(string member) => new(null, new OrganisationId(member), Role.Leader, [], null);
+        Caller Leader(string member) => TestCaller.Leader(new OrganisationId(member));
         if (round == "before")
         {
             Done(await Of("klepp").Invite(By(coordinator), "member", none));

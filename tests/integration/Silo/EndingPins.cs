@@ -11,7 +11,7 @@ public sealed class EndingPins
 {
     private static readonly OrganisationId kbt = new("kbt");
     private static readonly FeedId feed = FeedId.OfCentre(kbt);
-    private static readonly Caller editor = new(null, kbt, Role.Editor, [], null);
+    private static readonly Caller editor = TestCaller.Editor(kbt);
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]

@@ -103,7 +103,7 @@ public sealed class ErasingBytes
         await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         var update = silo.Grains.Update(new("upd-redacted1"));
-        Caller editor = new(null, kbt, Role.Editor, [], null);
+        var editor = TestCaller.Editor(kbt);
         var body = string.Join('\n', Enumerable.Repeat($"Det var {Name}.", 2000)); // longer than a page
         Assert.True(
             (

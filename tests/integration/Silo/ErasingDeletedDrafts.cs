@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Silo;
 public sealed class ErasingDeletedDrafts
 {
     private static readonly OrganisationId kbt = new("kbt");
-    private static readonly Caller editor = new(null, kbt, Role.Editor, [], null);
+    private static readonly Caller editor = TestCaller.Editor(kbt);
     private static readonly CancellationToken none = CancellationToken.None;
 
     /// <summary>The sweep over all deadlines, which calls the grain, has tests of its own.</summary>

@@ -126,7 +126,7 @@ public sealed class ErasingTextsOfEvents
         await silo.Get<ReadModelRebuild>().Run(none);
         await OnlyInUpdates(silo);
         var listed = await silo.Grains.ActivityQueries.List(
-            new(null, kbt, Role.Editor, [], null),
+            TestCaller.Editor(kbt),
             new(kbt, null, null, null, null, null),
             null,
             100,
@@ -297,7 +297,7 @@ public sealed class ErasingTextsOfEvents
                 return reader.ReadToEnd().Contains(Name, StringComparison.Ordinal);
             });
 
-    private static Command Asks(string what) => new(new(null, kbt, Role.Editor, [], null), what, what);
+    private static Command Asks(string what) => new(TestCaller.Editor(kbt), what, what);
 
     private static T Done<T>(Outcome<T> outcome) =>
         outcome.Succeeded ? outcome.Value : throw new InvalidOperationException(outcome.Refusal.Code);

@@ -5,6 +5,7 @@ using NetworkBackend.Networks;
 using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
+using static NetworkBackend.Tests.TestCaller;
 
 namespace NetworkBackend.Tests.Silo;
 
@@ -103,8 +104,6 @@ public sealed class FindingUpdates
             From = range.From,
             To = range.To,
         };
-
-    private static Caller Reader(OrganisationId of) => new(null, of, Role.Reader, [], null);
 
     private static bool Sees(Caller by, UpdateView update, HashSet<OrganisationId> members) =>
         (update.State == UpdateState.Published && update.Content.Audience == Audience.Public)

@@ -35,7 +35,7 @@ internal static class ListRequests
     private static readonly CancellationToken none = CancellationToken.None;
     public static readonly OrganisationId Owner = new("org-1");
     public static readonly DateTimeOffset Noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
-    private static readonly Caller reader = new(null, Owner, Role.Reader, [], null);
+    private static readonly Caller reader = TestCaller.Reader(Owner);
     private static readonly Caller leader = reader with { Role = Role.Leader };
     public static readonly AuditFilter Everything = new(null, null, null, null, null, null);
     private static readonly ActivityFilter all = new(null, null, null, null, null, null);

@@ -89,12 +89,11 @@ internal static class ListRows
                     VALUES ({$"centres/c{i:d4}"}, {update}, {place}, {place}, 1, 1, {place == entries})
                     """
                 );
+                var state = place == entries - 1 ? "withdrawn" : "published";
                 yield return Statement.Of(
                     $"""
                     INSERT INTO update_row (id, version, state, owner, revision, created, dated, published, others, topics, tags, networks)
-                    VALUES ({update}, 1, {(
-                        place == entries - 1 ? "withdrawn" : "published"
-                    )}, {$"c{i:d4}"}, 1, {noon}, {noon}, {noon}, '[]', '[]', '[]', '[]')
+                    VALUES ({update}, 1, {state}, {$"c{i:d4}"}, 1, {noon}, {noon}, {noon}, '[]', '[]', '[]', '[]')
                     """
                 );
                 yield return Statement.Of(
@@ -174,12 +173,11 @@ internal static class ListRows
             yield return Statement.Of(
                 $"INSERT INTO feed_entry (feed, update_id, place, seq, revision, source, gone, pinned_until) VALUES ('all', {update}, {i}, {i}, 1, 1, {i % 10 == 0}, {(i % 200 == 1 ? noon : (DateTimeOffset?)null)})"
             );
+            var audience = i % 3 == 0 ? "members" : "public";
             yield return Statement.Of(
                 $"""
                 INSERT INTO update_row (id, version, state, owner, revision, created, dated, others, topics, tags, networks, audience)
-                VALUES ({update}, 1, {state}, {owner}, 1, {at}, {at}, '[]', '[]', '[]', '[]', {(
-                    i % 3 == 0 ? "members" : "public"
-                )})
+                VALUES ({update}, 1, {state}, {owner}, 1, {at}, {at}, '[]', '[]', '[]', '[]', {audience})
                 """
             );
             yield return Statement.Of(
@@ -192,12 +190,13 @@ internal static class ListRows
                 i % 2 == 0
                     ? ("feed/f:all", "feed.entry_joined")
                     : ($"update/u:{update}", $"update.{(i % 3 == 0 ? "published" : "edited")}");
+            var author = i % 2 == 0 ? null : $"per-{i % 20:d8}";
+            var version = i % 2 == 0 ? i / 2 : 1;
+            var hash = new byte[32];
             yield return Statement.Of(
                 $"""
                 INSERT INTO journal (position, stream, version, type, payload, person, organisation, role, at, hash)
-                VALUES ({Filled + i}, {stream}, {(i % 2 == 0 ? i / 2 : 1)}, {type}, {"{}"}, {(
-                    i % 2 == 0 ? null : $"per-{i % 20:d8}"
-                )}, {owner}, 'editor', {at}, {new byte[32]})
+                VALUES ({Filled + i}, {stream}, {version}, {type}, {"{}"}, {author}, {owner}, 'editor', {at}, {hash})
                 """
             );
             yield return Statement.Of(
@@ -216,12 +215,11 @@ internal static class ListRows
                 : i % 4 < 2 ? "held"
                 : "reported"
             );
+            var rules = JournalJson.Write(SeatRules.Usual);
             yield return Statement.Of(
                 $"""
                 INSERT INTO activity_row (id, revision, state, owner, facts, format, rules, others, pools, dated, created, changed, sequence)
-                VALUES ({activity}, 1, {now}, {owner}, {facts}, 'physical', {JournalJson.Write(
-                    SeatRules.Usual
-                )}, '[]', '[]', {at}, {at}, {at}, 0)
+                VALUES ({activity}, 1, {now}, {owner}, {facts}, 'physical', {rules}, '[]', '[]', {at}, {at}, {at}, 0)
                 """
             );
             yield return Statement.Of(
@@ -247,12 +245,11 @@ internal static class ListRows
                 );
             }
 
+            var activityKind = i % 3 == 0 ? "course" : "seminar";
             yield return Statement.Of(
                 $"""
                 INSERT INTO attendance (centre, year, kind, activity, dated, joint, taken_physical, taken_digital, attended_physical, attended_digital)
-                VALUES ({$"org-{i % 20}"}, {2000 + (i % 25)}, {(
-                    i % 3 == 0 ? "course" : "seminar"
-                )}, {activity}, {at}, 0, 9, 9, 9, 9)
+                VALUES ({$"org-{i % 20}"}, {2000 + (i % 25)}, {activityKind}, {activity}, {at}, 0, 9, 9, 9, 9)
                 """
             );
 

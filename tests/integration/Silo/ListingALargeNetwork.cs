@@ -186,37 +186,23 @@ public sealed class ListingALargeNetwork
                     },
                 }
             ));
-        await Each(OthersOfEachKind, (number, owner) => by.Post(
-                "/v1/consultations",
-                new
-                {
-                    owner,
-                    title = $"NOU {number}",
-                    issuer = "Departementet",
-                    deadline = "2099-03-01T12:00",
-                }
-            ));
+        await Each(OthersOfEachKind, (number, owner) =>
+            by.Post("/v1/consultations", ExampleItems.Consultation(owner, $"NOU {number}"))
+        );
         await Each(OthersOfEachKind, async (number, owner) =>
         {
             var planned = await by.Post(
                 "/v1/activities",
-                new
-                {
+                ExampleItems.Activity(
                     owner,
-                    kind = "course",
-                    title = $"Kurs {number}",
-                    format = "physical",
-                    place = "Hamar",
-                    starts = "2099-03-01T12:00",
-                    ends = "2099-03-01T14:00",
-                    pools = new { physical = new { capacity = 10 } },
-                }
+                    "2099-03-01T12:00",
+                    "2099-03-01T14:00",
+                    $"Kurs {number}",
+                    seats: 10,
+                    place: "Hamar"
+                )
             );
-            return await by.Post(
-                $"/v1/activities/{planned.IsStatus(201).Text("id")}/confirm",
-                new { },
-                ("If-Match", "*")
-            );
+            return await by.Post($"/v1/activities/{planned.IsStatus(201).Text("id")}/confirm", new { }, IfMatch.Any);
         });
     }
 
@@ -225,13 +211,5 @@ public sealed class ListingALargeNetwork
             Assert.InRange((await write(number, $"c{number % Centres}")).Status, 200, 201)
         );
 
-    private static object[] Texts(int number) =>
-        [
-            new
-            {
-                language = "nb",
-                title = $"Sak {number}",
-                body = "Vi har kaffe.",
-            },
-        ];
+    private static object[] Texts(int number) => ExampleItems.InBokmal($"Sak {number}", "Vi har kaffe.");
 }

@@ -164,9 +164,9 @@ public sealed class MembersAtOnce
             var by = random.Next(8) switch
             {
                 0 => Caller.System,
-                1 => new(null, Any(organisations), Role.Editor, [], null),
-                2 => new(null, new OrganisationId("bikuben"), Role.Leader, [], null), // coordinates all along
-                _ => new(null, Any(organisations), Role.Leader, [], null),
+                1 => TestCaller.Editor(Any(organisations)),
+                2 => TestCaller.Leader(new OrganisationId("bikuben")), // coordinates all along
+                _ => TestCaller.Leader(Any(organisations)),
             };
             var (member, role) = (Any(organisations), Any(Membership.Roles));
             var membership = grains.Membership(network, member);

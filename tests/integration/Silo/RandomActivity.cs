@@ -169,9 +169,8 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
 
     private AttendanceMode Mode() => _random.Next(3) == 0 ? AttendanceMode.Digital : AttendanceMode.Physical;
 
-    private Command By(OrganisationId centre) =>
-        new(new(null, centre, Role.Leader, [], null), $"activity-{seed}-{_commands++}", "");
+    private Command By(OrganisationId centre) => new(TestCaller.Leader(centre), $"activity-{seed}-{_commands++}", "");
 
     private Command Of(int person) =>
-        new(new(new($"per-{person:d8}"), centres[0], Role.Reader, [], null), $"activity-{seed}-{_commands++}", "");
+        new(TestCaller.Reader(centres[0], new($"per-{person:d8}")), $"activity-{seed}-{_commands++}", "");
 }

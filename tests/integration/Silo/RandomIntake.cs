@@ -106,5 +106,5 @@ internal sealed class RandomIntake(IGrainFactory grains, int seed)
         Assert.True((await grains.Update(id).Publish(By(), none)).Succeeded);
     }
 
-    private Command By() => new(new(null, centre, Role.Editor, [], null), $"intake-{seed}-{_commands++}", "");
+    private Command By() => new(TestCaller.Editor(centre), $"intake-{seed}-{_commands++}", "");
 }

@@ -73,7 +73,7 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
         var signing = (await There.BeginSigning(By(centres[0]), none)).Value!;
         foreach (var finding in (await There.Findings(By(centres[0]).By, false, 0, 100, none)).Value)
         {
-            Caller person = new(new("per-k3v9x2m7q4w8"), centres[0], Role.Leader, [], null);
+            var person = TestCaller.Leader(centres[0], new("per-k3v9x2m7q4w8"));
             Assert.True(
                 (
                     await There.ConfirmFinding(new(person, $"response-{seed}-{finding.Id}", ""), finding.Id, none)
@@ -165,6 +165,5 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
         };
     }
 
-    private Command By(OrganisationId centre) =>
-        new(new(null, centre, Role.Leader, [], null), $"response-{seed}-{_commands++}", "");
+    private Command By(OrganisationId centre) => new(TestCaller.Leader(centre), $"response-{seed}-{_commands++}", "");
 }

@@ -17,7 +17,7 @@ public sealed class RedactingTexts
 
     private static readonly UpdateId id = new("upd-redacted1");
     private static readonly OrganisationId kbt = new("kbt");
-    private static readonly Caller editor = new(null, kbt, Role.Editor, [], null);
+    private static readonly Caller editor = TestCaller.Editor(kbt);
     private static readonly UpdateText named = new("nb", $"{Name} fortalte", $"Det var {Name}.");
     private static readonly UpdateText unnamed = new("nb", "En fortalte", "Det var en.");
     private static readonly UpdateText nynorsk = new("nn", "Ein fortalde", "Det var ein.");

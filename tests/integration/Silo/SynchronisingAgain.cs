@@ -13,7 +13,7 @@ public sealed class SynchronisingAgain
 {
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly NetworkId network = new("knutepunkt");
-    private static readonly Caller leader = new(null, new OrganisationId("kbt"), Role.Leader, [], null);
+    private static readonly Caller leader = TestCaller.Leader(new OrganisationId("kbt"));
     private static readonly Command command = new(leader, "list", "print");
 
     private static readonly ImmutableArray<SyncEntry> list =
@@ -43,11 +43,7 @@ public sealed class SynchronisingAgain
             (
                 await silo
                     .Grains.Membership(network, new("trondheim"))
-                    .Accept(
-                        new(new(null, new OrganisationId("trondheim"), Role.Leader, [], null), "accept", ""),
-                        null,
-                        none
-                    )
+                    .Accept(new(TestCaller.Leader(new OrganisationId("trondheim")), "accept", ""), null, none)
             ).Succeeded
         );
         await silo

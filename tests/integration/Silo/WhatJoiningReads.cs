@@ -49,7 +49,7 @@ public sealed class WhatJoiningReads
     /// <summary>Everything that belongs to joining, and what whoever joined looks at.</summary>
     private static async Task Join(IGrainFactory grains, NetworkId network)
     {
-        Caller Leader(string of) => new(null, new OrganisationId(of), Role.Leader, [], null);
+        Caller Leader(string of) => TestCaller.Leader(new OrganisationId(of));
         Command By(Caller by, string what) => new(by, $"{network}/{what}", "");
         var sync = By(Caller.System, "sync");
         Assert.True(
@@ -129,9 +129,9 @@ public sealed class WhatJoiningReads
         {
             var usual = services.Single(it => it.ServiceType == typeof(IReadModel)).ImplementationType!;
             services.Replace(
-                ServiceDescriptor.Singleton<IReadModel>(it =>
+                ServiceDescriptor.Singleton<IReadModel>(provider =>
                 {
-                    _behind = (IReadModel)ActivatorUtilities.CreateInstance(it, usual);
+                    _behind = (IReadModel)ActivatorUtilities.CreateInstance(provider, usual);
                     return this;
                 })
             );

@@ -35,10 +35,10 @@ public class AddressingPagesAsBefore(RunningGateway gateway)
                 new
                 {
                     owner = await gateway.Centre(),
-                    texts = new[] { ("nn", "Ope hus"), ("nb", "Åpent hus") }.Select(it => new
+                    texts = new[] { ("nn", "Ope hus"), ("nb", "Åpent hus") }.Select(text => new
                     {
-                        language = it.Item1,
-                        title = it.Item2,
+                        language = text.Item1,
+                        title = text.Item2,
                         body = "Kom innom.",
                     }),
                 }

@@ -47,7 +47,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
             await gateway.Operator.Put(
                 $"/v1/offerings/{walk.Text("id")}/dates/{day}",
                 new { reason = "Isen er ikke trygg." },
-                ("If-Match", "*")
+                IfMatch.Any
             )
         ).IsStatus(200);
 
@@ -167,16 +167,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
         var starts = NorwegianDates.Midnight(Tomorrow.AddHours(20));
         var planned = await gateway.Operator.Post(
             "/v1/activities",
-            new
-            {
-                owner,
-                kind = "gathering",
-                title,
-                format = "physical",
-                starts,
-                ends = starts.AddHours(1),
-                pools = new { physical = new { capacity = 4 } },
-            }
+            ExampleItems.Activity(owner, starts, starts.AddHours(1), title, kind: "gathering", seats: 4)
         );
         (
             await gateway.Operator.Post(
@@ -185,9 +176,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
                 ("If-Match", planned.Tag!)
             )
         ).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/activities/{planned.Text("id")}/open", new { }, ("If-Match", "*"))).IsStatus(
-            200
-        );
+        (await gateway.Operator.Post($"/v1/activities/{planned.Text("id")}/open", new { }, IfMatch.Any)).IsStatus(200);
     }
 
     private async Task<Reply> Offering(string owner, string title, string? town = "Hamar") =>
@@ -202,15 +191,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
                     town,
                     publish = true,
                     holidays = "open",
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title,
-                            body = "Kom innom.",
-                        },
-                    },
+                    texts = ExampleItems.InBokmal(title, "Kom innom."),
                     times = new[]
                     {
                         new

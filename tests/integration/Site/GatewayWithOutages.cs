@@ -94,8 +94,8 @@ internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGatewa
     {
         var usual = services.Single(it => it.ServiceType == typeof(IReadModel)).ImplementationType!;
         services.Replace(
-            ServiceDescriptor.Singleton<IReadModel>(it => new Failing(
-                (IReadModel)ActivatorUtilities.CreateInstance(it, usual),
+            ServiceDescriptor.Singleton<IReadModel>(provider => new Failing(
+                (IReadModel)ActivatorUtilities.CreateInstance(provider, usual),
                 this
             ))
         );

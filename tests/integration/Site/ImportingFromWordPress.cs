@@ -88,7 +88,7 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
         Assert.Equal(0, (await Import()).WrongPictures);
         var listed = await gateway.Public.Get($"/v1/updates?centre={centre}");
         var paths = listed.Items.Select(it => $"/v1/updates/{it.GetProperty("id")}").ToArray();
-        var edited = await gateway.Operator.Patch(paths[0], new { byline = "Styret" }, ("If-Match", "*"));
+        var edited = await gateway.Operator.Patch(paths[0], new { byline = "Styret" }, IfMatch.Any);
         var picture = $"/v1/pictures/{edited.Text("picture")}";
 
         // Release 0.6.0 read this plugin's shortcode as a gallery.

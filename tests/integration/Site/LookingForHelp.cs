@@ -119,16 +119,7 @@ public class LookingForHelp(RunningGateway gateway)
         var starts = NorwegianDates.Midnight(NorwegianDates.Local(TestClock.Now).Date.AddDays(1).AddHours(12));
         var planned = await gateway.Operator.Post(
             "/v1/activities",
-            new
-            {
-                owner = centre,
-                kind = "gathering",
-                title = "Kaffe",
-                format = "physical",
-                starts,
-                ends = starts.AddHours(1),
-                pools = new { physical = new { } },
-            }
+            ExampleItems.Activity(centre, starts, starts.AddHours(1), "Kaffe", kind: "gathering")
         );
         Assert.Equal(
             200,

@@ -52,27 +52,13 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         Assert.Contains(address, await Page("/sok?q=kvedarøkt"), StringComparison.Ordinal);
         await Waiting.Until(async () => (await Page("/sitemap-sider.xml")).Contains(address, StringComparison.Ordinal));
 
-        var written = new
-        {
-            texts = new[]
-            {
-                new
-                {
-                    language = "nb",
-                    title = "Kontakt",
-                    body = "Ny tekst.",
-                },
-            },
-        };
+        var written = new { texts = ExampleItems.InBokmal("Kontakt", "Ny tekst.") };
         var outsider = await gateway.KeyFor(await gateway.Centre(), "editor");
-        (await outsider.Put($"/v1/pages/{centre}-kontakt", written, ("If-Match", "*"))).IsProblem(
-            403,
-            "page.not_editor"
-        );
+        (await outsider.Put($"/v1/pages/{centre}-kontakt", written, IfMatch.Any)).IsProblem(403, "page.not_editor");
         var changed = await (await gateway.KeyFor(centre, "editor")).Put(
             $"/v1/pages/{centre}-kontakt",
             written,
-            ("If-Match", "*")
+            IfMatch.Any
         );
         Assert.Equal((200, centre), (changed.Status, changed.Text("centre")));
     }
@@ -109,22 +95,8 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
             .Json.GetProperty("texts")[0]
             .GetProperty("title")
             .GetString()!;
-        var change = new
-        {
-            texts = new[]
-            {
-                new
-                {
-                    language = "nb",
-                    title = ours,
-                    body = "Skrevet her.",
-                },
-            },
-        };
-        Assert.Equal(
-            200,
-            (await gateway.Operator.Patch($"/v1/updates/{updates[0]}", change, ("If-Match", "*"))).Status
-        );
+        var change = new { texts = ExampleItems.InBokmal(ours, "Skrevet her.") };
+        Assert.Equal(200, (await gateway.Operator.Patch($"/v1/updates/{updates[0]}", change, IfMatch.Any)).Status);
 
         Assert.Equal(
             (0, 2),
@@ -181,16 +153,16 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         Assert.Equal(2, report.StillPublic);
         Assert.Collection(
             report.Left,
-            it =>
+            message =>
                 Assert.StartsWith(
                     "post 1 'Kari fortalte': it was not public (private), but an earlier import published it at /nyheter/upd-",
-                    it,
+                    message,
                     StringComparison.Ordinal
                 ),
-            it =>
+            message =>
                 Assert.StartsWith(
                     "post 2 'Ola fortalte': it is not in the export, perhaps because it was deleted, but an earlier import published it at /nyheter/upd-",
-                    it,
+                    message,
                     StringComparison.Ordinal
                 )
         );
@@ -300,7 +272,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
             $"/v1/updates/{(await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Single().GetProperty("id")}";
         if (staff == "edited")
         {
-            (await gateway.Operator.Patch(path, new { byline = "Styret" }, ("If-Match", "*"))).IsStatus(200);
+            (await gateway.Operator.Patch(path, new { byline = "Styret" }, IfMatch.Any)).IsStatus(200);
         }
         else if (staff == "erased")
         {

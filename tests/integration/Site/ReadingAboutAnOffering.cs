@@ -71,10 +71,10 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
     public async Task it_says_that_it_takes_a_break_and_disappears_when_it_has_ended()
     {
         var (_, id) = await Offering("Fjelltur");
-        (await gateway.Operator.Post($"/v1/offerings/{id}/pause", null, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/offerings/{id}/pause", null, IfMatch.Any)).IsStatus(200);
         Assert.Equal("Tar en pause", (await Page($"/tilbud/pause-{id}")).QuerySelector(".night .unlit")!.TextContent);
 
-        (await gateway.Operator.Post($"/v1/offerings/{id}/end", null, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/offerings/{id}/end", null, IfMatch.Any)).IsStatus(200);
         Assert.Equal(404, (await gateway.Public.Get($"/tilbud/slutt-{id}", ("Accept", "text/html"))).Status);
     }
 
@@ -88,7 +88,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
         await staff.PressEnter(("siste-dag", "2020-06-18"));
 
         var page = await Page($"/tilbud/{id}");
-        Assert.Contains("Ingen flere datoer", staff.Text, StringComparison.Ordinal);
+        staff.Shows("Ingen flere datoer");
         Assert.Equal("Ingen flere datoer", page.QuerySelector(".night .unlit")!.TextContent);
         Assert.Contains("Til og med 18. juni 2020", page.Body!.TextContent, StringComparison.Ordinal);
         await Change(id, new { times = Array.Empty<object>() });
@@ -112,7 +112,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
     public async Task an_ended_offering_has_an_empty_calendar_only_if_it_was_public(bool publish, int status)
     {
         var (_, id) = await Offering("Sorggruppe", publish: publish);
-        (await gateway.Operator.Post($"/v1/offerings/{id}/end", null, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/offerings/{id}/end", null, IfMatch.Any)).IsStatus(200);
 
         var calendar = (await gateway.Public.Get($"/calendars/offerings/{id}.ics")).IsStatus(status);
 
@@ -168,15 +168,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
                     facilities = new[] { "step-free" },
                     forWhom = new[] { "relatives" },
                     firstTime = "Noen møter deg ved døra.",
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title,
-                            body = "",
-                        },
-                    },
+                    texts = ExampleItems.InBokmal(title, ""),
                     times = new[]
                     {
                         new
@@ -194,7 +186,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
     }
 
     private async Task Change(string id, object fields) =>
-        (await gateway.Operator.Patch($"/v1/offerings/{id}", fields, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Patch($"/v1/offerings/{id}", fields, IfMatch.Any)).IsStatus(200);
 
     private async Task<string> Text(string address) =>
         Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body).Replace("\r\n ", "");

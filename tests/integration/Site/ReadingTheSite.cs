@@ -76,21 +76,7 @@ public class ReadingTheSite(RunningGateway gateway)
         var draft = await RunningGateway.Draft(leader, centre, secret);
         var forMembers = await leader.Post(
             "/v1/updates",
-            new
-            {
-                owner = centre,
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = secret,
-                        body = "Bare for medlemmer.",
-                    },
-                },
-                networks = new[] { network },
-                audience = "members",
-            }
+            ExampleItems.Update(centre, secret, body: "Bare for medlemmer.", audience: "members", networks: [network])
         );
         Assert.Equal(201, forMembers.Status);
         Assert.Equal(
@@ -136,7 +122,7 @@ public class ReadingTheSite(RunningGateway gateway)
             await gateway.Operator.Put(
                 $"/v1/centres/{centre}",
                 new { kind = "local", name = $"Eksempelsenteret {centre}" },
-                ("If-Match", "*")
+                IfMatch.Any
             )
         ).IsStatus(200);
 

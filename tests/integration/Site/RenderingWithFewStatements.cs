@@ -52,8 +52,8 @@ public sealed class CountingGateway : RunningGateway
         services.AddSingleton<IIncomingGrainCallFilter>(new CallRecorder(this));
         var usual = services.Single(it => it.ServiceType == typeof(IReadModel)).ImplementationType!;
         services.Replace(
-            ServiceDescriptor.Singleton<IReadModel>(it => new Counting(
-                (IReadModel)ActivatorUtilities.CreateInstance(it, usual),
+            ServiceDescriptor.Singleton<IReadModel>(provider => new Counting(
+                (IReadModel)ActivatorUtilities.CreateInstance(provider, usual),
                 statements
             ))
         );

@@ -177,7 +177,7 @@ public class ShowingDoorsDuringAnOutage
             await Waiting.Until(() => keeper.Copy.Confirmed > TestClock.OrdinaryDay.AddMinutes(30));
             Assert.Same(forecast, keeper.Copy.Forecast);
 
-            (await gateway.Operator.Post("/v1/centres/hamar/close", new { }, ("If-Match", "*"))).IsStatus(200);
+            (await gateway.Operator.Post("/v1/centres/hamar/close", new { }, IfMatch.Any)).IsStatus(200);
             await Waiting.Until(() => keeper.Copy.Centre(new("hamar"))?.Closing is not null);
             await service.StopAsync(CancellationToken.None);
             gateway.Set(Fault.Refuses);
@@ -240,9 +240,9 @@ public class ShowingDoorsDuringAnOutage
                 isNew
             )
         ).IsStatus(201);
-        (
-            await gateway.Operator.Post("/v1/centres/nedlagt/close", new { successor = "hamar" }, ("If-Match", "*"))
-        ).IsStatus(200);
+        (await gateway.Operator.Post("/v1/centres/nedlagt/close", new { successor = "hamar" }, IfMatch.Any)).IsStatus(
+            200
+        );
         await RunningGateway.Published(await gateway.KeyFor("hamar", "editor"), "hamar", News);
     }
 

@@ -50,13 +50,12 @@ public class CorrectingTheEarlierJointFeed
         Assert.IsType<AppendResult.Appended>(
             await storage.Append(Request("feed/f:joint", AppendRequest.AnyVersion) with { Shared = [joined] })
         );
+        var others = JournalJson.Write(new[] { new CentreConsent(new("varres"), consent) });
         await storage.Run(
             $"""
             INSERT INTO update_row (id, version, state, owner, revision, created, dated, others, topics, tags, networks, audience, redactions)
             VALUES ('{update}', 2, 'published', 'kbt', 1, '2026-03-01T12:00:00Z', '2026-03-01T12:00:00Z',
-              '{JournalJson.Write(
-                new[] { new CentreConsent(new("varres"), consent) }
-            )}', '[]', '[]', '[]', 'public', '[]')
+              '{others}', '[]', '[]', '[]', 'public', '[]')
             """
         );
     }

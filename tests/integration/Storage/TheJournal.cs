@@ -1,4 +1,3 @@
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
 using NetworkBackend.Members;
 using NetworkBackend.Persons;
@@ -15,7 +14,7 @@ public class TheJournal
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
         var at = new DateTimeOffset(2026, 5, 17, 10, 11, 12, TimeSpan.Zero).AddMicroseconds(345678);
-        var by = new Caller(new PersonId("per-1"), new OrganisationId("org-1"), Role.Editor, [], null);
+        var by = TestCaller.Editor(new OrganisationId("org-1"), new PersonId("per-1"));
         var request = Request("update/u:1", 0, "update.drafted", "update.published") with { At = at, By = by };
 
         var result = await storage.Append(request);

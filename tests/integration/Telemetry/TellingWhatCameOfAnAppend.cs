@@ -30,11 +30,11 @@ public class TellingWhatCameOfAnAppend
         using Diagnostics signals = new();
         ConcurrentQueue<string> told = [];
         using MeterListener listener = new();
-        listener.InstrumentPublished = (it, self) =>
+        listener.InstrumentPublished = (published, self) =>
         {
-            if (signals.Has(it))
+            if (signals.Has(published))
             {
-                self.EnableMeasurementEvents(it);
+                self.EnableMeasurementEvents(published);
             }
         };
         listener.SetMeasurementEventCallback<double>(

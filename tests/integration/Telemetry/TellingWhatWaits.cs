@@ -62,11 +62,11 @@ public class TellingWhatWaits
         using Diagnostics signals = new();
         ConcurrentDictionary<string, double> told = [];
         using MeterListener listener = new();
-        listener.InstrumentPublished = (it, self) =>
+        listener.InstrumentPublished = (published, self) =>
         {
-            if (signals.Has(it))
+            if (signals.Has(published))
             {
-                self.EnableMeasurementEvents(it);
+                self.EnableMeasurementEvents(published);
             }
         };
         listener.SetMeasurementEventCallback<long>((it, value, _, _) => told[it.Name] = value);

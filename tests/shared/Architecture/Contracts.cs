@@ -85,8 +85,8 @@ internal static partial class Contracts
             .. If(!type.IsDefined(typeof(ImmutableAttribute)), "has no [Immutable]"),
             .. If(!Kebab().IsMatch(AliasOf(type) ?? ""), "has no [Alias] in kebab case"),
             .. Properties(type)
-                .Where(it =>
-                    it.SetMethod is { } set
+                .Where(property =>
+                    property.SetMethod is { } set
                     && !set.ReturnParameter.GetRequiredCustomModifiers().Contains(typeof(IsExternalInit))
                 )
                 .Select(it => $"{it.Name} can be set"),

@@ -118,13 +118,13 @@ internal sealed class Balanced : DelegatingHandler
         {
             if (await IsReady(port) is { } isReady)
             {
-                ImmutableInterlocked.Update(ref _ready, it => isReady
-                        ? it.Contains(port)
-                            ? it
-                            : it.Add(port)
-                        : it.Length > 1
-                            ? it.Remove(port)
-                            : it);
+                ImmutableInterlocked.Update(ref _ready, ports => isReady
+                        ? ports.Contains(port)
+                            ? ports
+                            : ports.Add(port)
+                        : ports.Length > 1
+                            ? ports.Remove(port)
+                            : ports);
             }
 
             await Task.Delay(PollInterval, _over.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -193,10 +193,10 @@ internal sealed class Cluster : IServed, IAsyncDisposable
     /// <summary>SIGKILL to all of these at once.</summary>
     public Task Kill(params int[] silos) =>
         Task.WhenAll(
-            silos.Select(async it =>
+            silos.Select(async name =>
             {
-                await Silo(it).Kill();
-                await Silo(it).DisposeAsync();
+                await Silo(name).Kill();
+                await Silo(name).DisposeAsync();
             })
         );
 

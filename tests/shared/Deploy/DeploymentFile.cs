@@ -58,9 +58,9 @@ internal static class Elements
 
     /// <summary>The values of every member of this name, however deep.</summary>
     public static IEnumerable<JsonElement> Every(this JsonElement element, string name) =>
-        from it in element.Everything()
-        where it.ValueKind == JsonValueKind.Object && it.TryGetProperty(name, out _)
-        select it.GetProperty(name);
+        from descendant in element.Everything()
+        where descendant.ValueKind == JsonValueKind.Object && descendant.TryGetProperty(name, out _)
+        select descendant.GetProperty(name);
 
     /// <summary>The text of a member, or nothing.</summary>
     public static string? Get(this JsonElement element, string name) =>

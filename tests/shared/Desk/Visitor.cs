@@ -24,6 +24,15 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
     /// <summary>Path and query of the page, after all that led to it.</summary>
     public string Address { get; private set; } = "";
 
+    /// <summary>The address without its query.</summary>
+    public string Path => Address.Split('?')[0];
+
+    /// <summary>The organisation in an address that begins with <c>/desk/{organisation}</c>.</summary>
+    public string CurrentOrganisation => Path.Split('/')[2];
+
+    /// <summary>The id in an address that begins with <c>/desk/{organisation}/{section}/{id}</c>.</summary>
+    public string CurrentId => Path.Split('/')[4];
+
     public HttpResponseHeaders Headers { get; private set; } = null!;
 
     public string Text => Page.QuerySelector("main")?.TextContent ?? "";
@@ -76,6 +85,12 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
 
     /// <summary>The cookies, as a request for this path has them.</summary>
     public string CookiesFor(string path) => cookies.GetCookieHeader(new(addresses[0], path));
+
+    /// <summary>Asserts that the page's main content contains this exact text.</summary>
+    public void Shows(string text) => Assert.Contains(text, Text, StringComparison.Ordinal);
+
+    /// <summary>Asserts that the page's main content does not contain this exact text.</summary>
+    public void ShowsNo(string text) => Assert.DoesNotContain(text, Text, StringComparison.Ordinal);
 
     public Task Open(string path) => Send(new(HttpMethod.Get, path));
 

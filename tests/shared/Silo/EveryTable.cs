@@ -37,10 +37,10 @@ internal static class EveryTable
                     string.Join(
                         '|',
                         row.Values()
-                            .Select(it =>
-                                it is byte[] bytes
+                            .Select(value =>
+                                value is byte[] bytes
                                     ? $"{Encoding.UTF8.GetString(bytes)} {Convert.ToHexString(bytes)}"
-                                    : it.ToString()
+                                    : value.ToString()
                             )
                     ),
                 CancellationToken.None

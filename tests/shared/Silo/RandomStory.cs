@@ -118,8 +118,7 @@ internal sealed class RandomStory(IGrainFactory grains, int seed)
         );
     }
 
-    private Command By(OrganisationId centre) =>
-        new(new(null, centre, Role.Editor, [], null), $"{seed}-{_commands++}", "");
+    private Command By(OrganisationId centre) => new(TestCaller.Editor(centre), $"{seed}-{_commands++}", "");
 
     private T Any<T>(IReadOnlyList<T> of) => of[_random.Next(of.Count)];
 

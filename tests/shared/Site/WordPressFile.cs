@@ -29,6 +29,12 @@ internal sealed class WordPressFile(string host, string parent = "")
     )
     {
         var id = ++last;
+        var categoryElement = category is null
+            ? ""
+            : $"""<category domain="category" nicename="{category}"><![CDATA[{category}]]></category>""";
+        var thumbnailElement = leadPicture is null
+            ? ""
+            : $"<wp:postmeta><wp:meta_key><![CDATA[_thumbnail_id]]></wp:meta_key><wp:meta_value><![CDATA[{leadPicture}]]></wp:meta_value></wp:postmeta>";
         items.Append(
             CultureInfo.InvariantCulture,
             $"""
@@ -44,18 +50,10 @@ internal sealed class WordPressFile(string host, string parent = "")
               <wp:status><![CDATA[{status}]]></wp:status>
               <wp:post_type><![CDATA[{type}]]></wp:post_type>
               <wp:post_password><![CDATA[{password}]]></wp:post_password>
-              {(
-                category is null
-                    ? ""
-                    : $"""<category domain="category" nicename="{category}"><![CDATA[{category}]]></category>"""
-            )}
+              {categoryElement}
               {(tag is null ? "" : $"""<category domain="post_tag" nicename="x"><![CDATA[{tag}]]></category>""")}
               {more}
-              {(
-                leadPicture is null
-                    ? ""
-                    : $"<wp:postmeta><wp:meta_key><![CDATA[_thumbnail_id]]></wp:meta_key><wp:meta_value><![CDATA[{leadPicture}]]></wp:meta_value></wp:postmeta>"
-            )}
+              {thumbnailElement}
             </item>
 
             """
@@ -71,6 +69,7 @@ internal sealed class WordPressFile(string host, string parent = "")
     public int AddPicture(string path, string alt, string caption = "")
     {
         var id = ++last;
+        var escapedPath = SecurityElement.Escape(path);
         items.Append(
             CultureInfo.InvariantCulture,
             $"""
@@ -78,9 +77,7 @@ internal sealed class WordPressFile(string host, string parent = "")
               <title>bilde</title><link>https://{host}/?attachment_id={id}</link>
               <wp:post_id>{id}</wp:post_id><wp:status>inherit</wp:status><wp:post_type>attachment</wp:post_type>
               <excerpt:encoded><![CDATA[{caption}]]></excerpt:encoded>
-              <wp:attachment_url><![CDATA[https://{host}/wp-content/uploads/{SecurityElement.Escape(
-                path
-            )}]]></wp:attachment_url>
+              <wp:attachment_url><![CDATA[https://{host}/wp-content/uploads/{escapedPath}]]></wp:attachment_url>
               <wp:postmeta><wp:meta_key>_wp_attachment_image_alt</wp:meta_key><wp:meta_value><![CDATA[{alt}]]></wp:meta_value></wp:postmeta>
             </item>
 

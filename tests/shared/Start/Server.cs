@@ -83,9 +83,9 @@ internal sealed class Server : IServed, IAsyncDisposable
     public string Complaints =>
         string.Join(
             '\n',
-            _errors.Where(it =>
-                !it.Contains(" warn: Orleans.", StringComparison.Ordinal)
-                && !it.Contains(": Polly[", StringComparison.Ordinal)
+            _errors.Where(line =>
+                !line.Contains(" warn: Orleans.", StringComparison.Ordinal)
+                && !line.Contains(": Polly[", StringComparison.Ordinal)
             )
         );
 

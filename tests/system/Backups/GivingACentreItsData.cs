@@ -1,5 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
 
@@ -19,19 +20,7 @@ public class GivingACentreItsData
         {
             await server.Operator.PostAsJsonAsync(
                 "/v1/updates",
-                new
-                {
-                    owner = "kbt",
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = $"Utkast {number}",
-                            body = $"{new string('.', 1000)} Slutten på {number}",
-                        },
-                    },
-                }
+                ExampleItems.Update("kbt", $"Utkast {number}", body: $"{new string('.', 1000)} Slutten på {number}")
             );
         }
 
@@ -48,15 +37,7 @@ public class GivingACentreItsData
             {
                 owner = "kbt",
                 files = new[] { JsonDocument.Parse(file).RootElement.GetProperty("id").GetString() },
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Rapport",
-                        body = "",
-                    },
-                },
+                texts = ExampleItems.InBokmal("Rapport", ""),
             }
         );
 

@@ -83,10 +83,10 @@ public class RestoringABackup
 
         var backup = Path.Combine(Databases.Folder(), "backup");
         Assert.Equal(0, (await home.Ask("--backup-to", backup, "--with-secrets")).Code);
-        Assert.All(Directory.GetFiles(backup), it =>
+        Assert.All(Directory.GetFiles(backup), file =>
             Assert.True(
                 OperatingSystem.IsWindows()
-                    || File.GetUnixFileMode(it) == (UnixFileMode.UserRead | UnixFileMode.UserWrite)
+                    || File.GetUnixFileMode(file) == (UnixFileMode.UserRead | UnixFileMode.UserWrite)
             )
         );
         var (code, said) = await other.Ask("--restore-from", backup);

@@ -61,7 +61,7 @@ public sealed class WritingInTypeScript(WritingInTypeScript.Compiled compiled)
         async Task SayYesTo(string text)
         {
             await leader.Open($"/desk/bikuben/svar/{id}");
-            Assert.Contains(text, leader.Text, StringComparison.Ordinal);
+            leader.Shows(text);
             await leader.Press("Gi svar", ("svar", "Sign"));
         }
     }

@@ -4,6 +4,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Tests.Faults;
+using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Cluster;
 
@@ -111,13 +112,5 @@ internal sealed class Contest(IReadOnlyList<HttpClient> writers, string centre)
         }
     }
 
-    private static object[] Texts(string title) =>
-        [
-            new
-            {
-                language = "nb",
-                title,
-                body = title,
-            },
-        ];
+    private static object[] Texts(string title) => ExampleItems.InBokmal(title, title);
 }

@@ -24,15 +24,13 @@ internal sealed class Namespaces : IDisposable
         );
         for (var i = 0; i < number && reason is ""; i++)
         {
+            var name = made.Name(i);
+            var address = made.Address(i + 1);
             reason = Run(
                 $"""
-                ip netns add {made.Name(i)} && ip link add {made.Name(i)}h type veth peer name {made.Name(
-                    i
-                )}n && ip link set {made.Name(i)}n netns {made.Name(i)} &&
-                ip link set {made.Name(i)}h master {made._name} up && ip -n {made.Name(i)} addr add {made.Address(
-                    i + 1
-                )}/24 dev {made.Name(i)}n &&
-                ip -n {made.Name(i)} link set {made.Name(i)}n up && ip -n {made.Name(i)} link set lo up
+                ip netns add {name} && ip link add {name}h type veth peer name {name}n && ip link set {name}n netns {name} &&
+                ip link set {name}h master {made._name} up && ip -n {name} addr add {address}/24 dev {name}n &&
+                ip -n {name} link set {name}n up && ip -n {name} link set lo up
                 """
             );
         }

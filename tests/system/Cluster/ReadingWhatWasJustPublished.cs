@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Tests.Faults;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
 
@@ -62,19 +63,7 @@ public class ReadingWhatWasJustPublished
                 gateways[i % 2],
                 "/v1/updates",
                 null,
-                new
-                {
-                    owner = "kbt",
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = $"Nytt {writer}-{i}",
-                            body = "Les mer.",
-                        },
-                    },
-                }
+                ExampleItems.Update("kbt", $"Nytt {writer}-{i}", body: "Les mer.")
             );
             var id = written.Body.GetProperty("id").GetString()!;
             var published = await Post(cluster, gateways[i % 2], $"/v1/updates/{id}/publish", written.Tag, null);

@@ -100,7 +100,7 @@ public sealed class RunningTheClusterScript : IDisposable
         await visitor.Open(link.PathAndQuery);
         await visitor.Press("Logg inn");
         await visitor.Open("/drift");
-        Assert.Contains("2 av 3 siloer svarer", visitor.Text, StringComparison.Ordinal);
+        visitor.Shows("2 av 3 siloer svarer");
         Assert.Contains(
             AddressOf(script, "silo-2"),
             visitor.Page.QuerySelector(".silos .away")!.TextContent,

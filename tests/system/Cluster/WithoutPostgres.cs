@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Changes;
 using NetworkBackend.Tests.Faults;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Storage;
 using Npgsql;
 
@@ -74,19 +75,7 @@ public class WithoutPostgres
         {
             using var answer = await writer.PostAsJsonAsync(
                 "/v1/updates",
-                new
-                {
-                    owner = "kbt",
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Nå",
-                            body = "Nå.",
-                        },
-                    },
-                }
+                ExampleItems.Update("kbt", "Nå", body: "Nå.")
             );
             writes.Add(
                 (

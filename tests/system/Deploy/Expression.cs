@@ -9,13 +9,13 @@ internal sealed partial record Expression(string Where, string Text)
 
     /// <summary>The series that it names, each with the labels that it chooses them by.</summary>
     public IEnumerable<(string Name, IReadOnlyList<string> Labels)> Series =>
-        from it in Selected().Matches(Grouped().Replace(Text, " "))
-        let name = it.Groups["name"].Value
+        from match in Selected().Matches(Grouped().Replace(Text, " "))
+        let name = match.Groups["name"].Value
         where !words.Contains(name)
         select (
             name,
             (IReadOnlyList<string>)
-                [.. Label().Matches(it.Groups["labels"].Value).Select(label => label.Groups["label"].Value)]
+                [.. Label().Matches(match.Groups["labels"].Value).Select(label => label.Groups["label"].Value)]
         );
 
     /// <summary>The labels that it groups by.</summary>

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
 
@@ -89,19 +90,7 @@ public sealed class InstallingAPackage : IAsyncLifetime
         Assert.Equal("loaded", server.Line("Demo network"));
         var draft = await server.Operator.PostAsJsonAsync(
             "/v1/updates",
-            new
-            {
-                owner = "kbt",
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Installert",
-                        body = "Uten depotet.",
-                    },
-                },
-            }
+            ExampleItems.Update("kbt", "Installert", body: "Uten depotet.")
         );
         using HttpRequestMessage publish = new(HttpMethod.Post, $"{draft.Headers.Location}/publish");
         publish.Headers.TryAddWithoutValidation("If-Match", draft.Headers.ETag!.ToString());

@@ -37,7 +37,7 @@ internal static partial class PrometheusName
         {
             "1" => instrument.Kind == InstrumentKind.Gauge ? "ratio" : "",
             ['{', ..] => "",
-            var it => units.GetValueOrDefault(it, it),
+            var otherUnit => units.GetValueOrDefault(otherUnit, otherUnit),
         };
         string[] whole = unit.Length == 0 || name.Contains(unit) ? name : [.. name, unit];
         return instrument.Kind == InstrumentKind.Counter ? [.. whole.Where(it => it != "total"), "total"] : whole;

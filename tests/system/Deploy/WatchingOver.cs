@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Net;
 using System.Net.Http.Json;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
 using NetworkBackend.Tests.Telemetry;
@@ -129,22 +130,24 @@ public class WatchingOver
     /// <c>or</c>, and of these the one that is told here.
     /// </summary>
     private static IEnumerable<Expression> Asked(ImmutableDictionary<string, string[]> series) =>
-        from it in Expression.All()
-        let isOfOrleans = it.Series.Any(one => one.Name.StartsWith("orleans_", StringComparison.Ordinal))
-        select isOfOrleans && it.Alternatives.FirstOrDefault(one => IsTold(one, series)) is { } told ? told : it;
+        from expression in Expression.All()
+        let isOfOrleans = expression.Series.Any(one => one.Name.StartsWith("orleans_", StringComparison.Ordinal))
+        select isOfOrleans && expression.Alternatives.FirstOrDefault(one => IsTold(one, series)) is { } told
+            ? told
+            : expression;
 
     private static bool IsTold(Expression expression, ImmutableDictionary<string, string[]> series) =>
-        expression.Series.All(it =>
-            series.TryGetValue(it.Name, out var labels)
-            && it.Labels.Concat(expression.Groups).All(labels.Concat(everywhere).Contains)
+        expression.Series.All(selector =>
+            series.TryGetValue(selector.Name, out var labels)
+            && selector.Labels.Concat(expression.Groups).All(labels.Concat(everywhere).Contains)
         );
 
     /// <summary>The series there are, each with its labels.</summary>
     private static ImmutableDictionary<string, string[]> Named(IEnumerable<Instrument> told) =>
         others.SetItems(
-            from it in told
-            from name in PrometheusName.Of(it)
-            group it.Attributes by name into same
+            from instrument in told
+            from name in PrometheusName.Of(instrument)
+            group instrument.Attributes by name into same
             select KeyValuePair.Create(
                 same.Key,
                 same.SelectMany(it => it).Distinct().Select(PrometheusName.OfLabel).ToArray()
@@ -197,22 +200,7 @@ public class WatchingOver
     {
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
         Assert.Equal(HttpStatusCode.PreconditionFailed, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
-        var draft = await server.Operator.PostAsJsonAsync(
-            "/v1/updates",
-            new
-            {
-                owner = "kbt",
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Nytt",
-                        body = "Noe nytt.",
-                    },
-                },
-            }
-        );
+        var draft = await server.Operator.PostAsJsonAsync("/v1/updates", ExampleItems.Update("kbt", body: "Noe nytt."));
         using HttpRequestMessage publish = new(HttpMethod.Post, $"{draft.Headers.Location}/publish");
         publish.Headers.TryAddWithoutValidation("If-Match", draft.Headers.ETag!.ToString());
         Assert.Equal(HttpStatusCode.OK, (await server.Operator.SendAsync(publish)).StatusCode);

@@ -1,5 +1,6 @@
 using Microsoft.Playwright;
 using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Site;
 
 namespace NetworkBackend.Tests.Desk;
@@ -41,7 +42,7 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
 
         phone.Taps = 0;
         await phone.Open(await LinkTo("/folk"));
-        Assert.DoesNotContain("Per Prøvesen", await phone.Text(), StringComparison.Ordinal);
+        await phone.ShowsNo("Per Prøvesen");
         await phone.Press("Send meg en lenke");
         await phone.Open(await LinkTo("/logg-inn"));
         await phone.Press("Logg inn");
@@ -62,7 +63,7 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
         await phone.Open(await inbox.NextLink());
         await phone.Press("Bekreft adressen");
 
-        Assert.DoesNotContain("neste gang", await phone.Text(), StringComparison.Ordinal);
+        await phone.ShowsNo("neste gang");
         Assert.Equal(6, phone.Taps);
     }
 
@@ -97,21 +98,11 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
         var day = $"{Oslo.DayOf(server.Clock.Now).AddDays(5):O}";
         var course = await server.Operator.Post(
             "/v1/activities",
-            new
-            {
-                owner = "fyret",
-                kind = "course",
-                title = "Skrivekurs",
-                format = "physical",
-                place = "Hamar",
-                starts = $"{day}T14:00",
-                ends = $"{day}T16:00",
-                pools = new { physical = new { capacity = 8 } },
-            }
+            ExampleItems.Activity("fyret", $"{day}T14:00", $"{day}T16:00", "Skrivekurs", seats: 8, place: "Hamar")
         );
         var path = $"/v1/activities/{course.Text("id")}";
-        (await server.Operator.Post($"{path}/confirm", null, ("If-Match", "*"))).IsStatus(200);
-        (await server.Operator.Post($"{path}/open", null, ("If-Match", "*"))).IsStatus(200);
+        (await server.Operator.Post($"{path}/confirm", null, IfMatch.Any)).IsStatus(200);
+        (await server.Operator.Post($"{path}/open", null, IfMatch.Any)).IsStatus(200);
         var participant = new
         {
             mode = "physical",
@@ -140,6 +131,8 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
         public int Taps { get; set; }
 
         public Task<string> Text() => Page.InnerTextAsync("main");
+
+        public async Task ShowsNo(string text) => Assert.DoesNotContain(text, await Text(), StringComparison.Ordinal);
 
         public Task Open(string path) => Navigate(Page.GotoAsync(path));
 

@@ -65,12 +65,12 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
 
     private static async Task TakeOneOff(Phone lead)
     {
-        Assert.Contains("1 av 65 har signert", await lead.Text(), StringComparison.Ordinal);
+        await lead.Shows("1 av 65 har signert");
         await lead.Tap(lead.Page.GetByText("Spurte dere noen ved en feil?"));
         await lead.Page.SelectOptionAsync("[name=feil-part]", "senter-65");
         await lead.Examine();
         await lead.Press("Ta dem ut");
-        Assert.Contains("1 av 64 har signert", await lead.Text(), StringComparison.Ordinal);
+        await lead.Shows("1 av 64 har signert");
     }
 
     private async Task CorrectTypo(Phone lead, string text)

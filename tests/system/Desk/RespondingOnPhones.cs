@@ -58,7 +58,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         await AnswerAgainByKeyboard(reserving);
         await Pass(id, hours: 4);
         await silent.Page.GotoAsync(silent.Home);
-        Assert.DoesNotContain(Title, await silent.Text(), StringComparison.Ordinal);
+        await silent.ShowsNo(Title);
         await suggesting.Page.ReloadAsync();
         await suggesting.Press("Gi svar");
 
@@ -66,7 +66,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         Assert.Equal(12, tapsToAsk + lead.Taps);
         var letter = await WordFile(lead);
         await lead.Page.GotoAsync(lead.Home);
-        Assert.Contains("Svaret er ferdig. Send det", await lead.Text(), StringComparison.Ordinal);
+        await lead.Shows("Svaret er ferdig. Send det");
         await lead.OpenTask();
         await lead.Press("Vi har sendt svaret");
         await silent.Page.GotoAsync($"{server.Public.Http.BaseAddress}horingssvar/{id}");
@@ -122,7 +122,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
     {
         await lead.OpenTask();
         await lead.Follow("Rett teksten");
-        Assert.Contains("svare på nytt: Brygga, Naustet og Varden", await lead.Text(), StringComparison.Ordinal);
+        await lead.Shows("svare på nytt: Brygga, Naustet og Varden");
         await lead.ReplaceLastWord("Vi ber om fire uker", "måneder");
         await lead.Examine();
         await lead.Press("Lagre");
@@ -148,7 +148,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
     private static async Task Finish(Phone lead)
     {
         await lead.OpenTask();
-        Assert.Contains("Disse kommer ikke med: Tunet.", await lead.Text(), StringComparison.Ordinal);
+        await lead.Shows("Disse kommer ikke med: Tunet.");
         await lead.Press("Lag det ferdige svaret");
         await lead.Examine();
     }
@@ -214,6 +214,10 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         public ILocator Editor => Page.Locator("[contenteditable=true]");
 
         public Task<string> Text() => Page.InnerTextAsync("main");
+
+        public async Task Shows(string text) => Assert.Contains(text, await Text(), StringComparison.Ordinal);
+
+        public async Task ShowsNo(string text) => Assert.DoesNotContain(text, await Text(), StringComparison.Ordinal);
 
         public Task Tap(ILocator target)
         {

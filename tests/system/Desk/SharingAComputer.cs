@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Site;
 
 namespace NetworkBackend.Tests.Desk;
@@ -49,22 +50,13 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
         var starts = TestClock.Now.AddHours(1);
         var created = await site.Operator.Post(
             "/v1/activities",
-            new
-            {
-                owner = "sagatun",
-                kind = "course",
-                title = "Kurs",
-                format = "physical",
-                starts,
-                ends = starts.AddHours(1),
-                pools = new { physical = new { capacity = 9 } },
-            }
+            ExampleItems.Activity("sagatun", starts, starts.AddHours(1), seats: 9)
         );
         activity = created.IsStatus(201).Text("id");
         (
-            await site.Operator.Post($"/v1/activities/{activity}/confirm", new { announce = false }, ("If-Match", "*"))
+            await site.Operator.Post($"/v1/activities/{activity}/confirm", new { announce = false }, IfMatch.Any)
         ).IsStatus(200);
-        (await site.Operator.Post($"/v1/activities/{activity}/open", null, ("If-Match", "*"))).IsStatus(200);
+        (await site.Operator.Post($"/v1/activities/{activity}/open", null, IfMatch.Any)).IsStatus(200);
     }
 
     private async Task SignUpAndLeave(IPage page)

@@ -165,21 +165,21 @@ public partial class WorkingInABrowser
 
         async Task Compose(params string[] steps)
         {
-            foreach (var it in steps)
+            foreach (var step in steps)
             {
                 await keyboard.SendAsync(
                     "Input.imeSetComposition",
                     new()
                     {
-                        ["text"] = it,
-                        ["selectionStart"] = it.Length,
-                        ["selectionEnd"] = it.Length,
+                        ["text"] = step,
+                        ["selectionStart"] = step.Length,
+                        ["selectionEnd"] = step.Length,
                     }
                 );
             }
         }
 
-        Task Write(string it) => keyboard.SendAsync("Input.insertText", new() { ["text"] = it });
+        Task Write(string text) => keyboard.SendAsync("Input.insertText", new() { ["text"] = text });
     }
 
     [BrowserFact]

@@ -81,21 +81,18 @@ public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGate
     {
         var created = await gateway.Operator.Post(
             "/v1/activities",
-            new
-            {
-                owner = await gateway.Centre(),
-                kind = "gathering",
-                title = "Kaffe",
-                format = "physical",
-                place = "Hamar",
-                starts = "2099-01-19T12:00",
-                ends = "2099-01-19T14:00",
-                pools = new { physical = new { } },
-            }
+            ExampleItems.Activity(
+                await gateway.Centre(),
+                "2099-01-19T12:00",
+                "2099-01-19T14:00",
+                "Kaffe",
+                kind: "gathering",
+                place: "Hamar"
+            )
         );
         var id = created.IsStatus(201).Text("id");
-        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, ("If-Match", "*"))).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/activities/{id}/open", null, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/activities/{id}/open", null, IfMatch.Any)).IsStatus(200);
         await using WebKit browser = new();
         await browser.Start();
 

@@ -29,9 +29,9 @@ public class WorkingOnTwoGateways
         await ola.Follow("Les og svar");
         await ola.Press("Ja, vi står bak");
         await kari.Press("Publiser");
-        Assert.Contains("Saken er publisert", kari.Text, StringComparison.Ordinal);
+        kari.Shows("Saken er publisert");
         await ola.Follow("Saker");
-        Assert.Contains("Felles tur", ola.Text, StringComparison.Ordinal);
+        ola.Shows("Felles tur");
 
         await kari.Follow("Meg");
         await kari.Press("Logg ut");

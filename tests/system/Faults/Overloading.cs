@@ -5,6 +5,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Tests.Faults.Kills;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
 
@@ -62,25 +63,16 @@ public class Overloading
         );
         Assert.Contains(stormy, it => it.Status == HttpStatusCode.ServiceUnavailable);
         Assert.NotEqual(Never, after);
+        var sentPerSecond = stormy.Count / storm.TotalSeconds;
+        var donePerSecond = Done(stormy) / storm.TotalSeconds;
+        var stormP99 = Percentile(stormy, HttpStatusCode.Created, 0.99);
+        var usualP99 = Percentile(usual, HttpStatusCode.Created, 0.99);
+        var refusalP99 = Percentile(stormy, HttpStatusCode.ServiceUnavailable, 0.99);
         Trials.Note(
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"""
-                overload on {kind}: {sustainable} writes a second were sustainable; for {storm.TotalSeconds} s {stormy.Count
-                    / storm.TotalSeconds:f0} came each second, {Done(stormy)
-                    / storm.TotalSeconds:f0} were done, 99 % of these in {Percentile(
-                    stormy,
-                    HttpStatusCode.Created,
-                    0.99
-                ):f0} ms (usually {Percentile(
-                    usual,
-                    HttpStatusCode.Created,
-                    0.99
-                ):f0}), and of the refusals in {Percentile(
-                    stormy,
-                    HttpStatusCode.ServiceUnavailable,
-                    0.99
-                ):f0} ms; as usual again after {after} s
+                overload on {kind}: {sustainable} writes a second were sustainable; for {storm.TotalSeconds} s {sentPerSecond:f0} came each second, {donePerSecond:f0} were done, 99 % of these in {stormP99:f0} ms (usually {usualP99:f0}), and of the refusals in {refusalP99:f0} ms; as usual again after {after} s
                 """
             )
         );
@@ -158,22 +150,7 @@ public class Overloading
     private static async Task<Answer> Write(HttpClient client)
     {
         var began = Stopwatch.GetTimestamp();
-        using var answer = await client.PostAsJsonAsync(
-            "/v1/updates",
-            new
-            {
-                owner = "kbt",
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Nå",
-                        body = "Nå.",
-                    },
-                },
-            }
-        );
+        using var answer = await client.PostAsJsonAsync("/v1/updates", ExampleItems.Update("kbt", "Nå", body: "Nå."));
         return new(answer.StatusCode, Stopwatch.GetElapsedTime(began));
     }
 

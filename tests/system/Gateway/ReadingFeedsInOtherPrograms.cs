@@ -106,8 +106,16 @@ public class ReadingFeedsInOtherPrograms(RunningGateway gateway)
 
     private static long Time(JsonElement parts)
     {
-        var it = parts.EnumerateArray().Select(part => part.GetInt32()).ToArray();
-        return new DateTimeOffset(it[0], it[1], it[2], it[3], it[4], it[5], TimeSpan.Zero).ToUnixTimeSeconds();
+        var numbers = parts.EnumerateArray().Select(part => part.GetInt32()).ToArray();
+        return new DateTimeOffset(
+            numbers[0],
+            numbers[1],
+            numbers[2],
+            numbers[3],
+            numbers[4],
+            numbers[5],
+            TimeSpan.Zero
+        ).ToUnixTimeSeconds();
     }
 
     private async Task<(string Centre, List<Reply> Updates)> Posted(int count)
@@ -140,18 +148,7 @@ public class ReadingFeedsInOtherPrograms(RunningGateway gateway)
             (
                 await gateway.Operator.Patch(
                     $"/v1/updates/{updates[2].Text("id")}",
-                    new
-                    {
-                        texts = new[]
-                        {
-                            new
-                            {
-                                language = "nb",
-                                title = "Ny tittel",
-                                body = "Ny.",
-                            },
-                        },
-                    },
+                    new { texts = ExampleItems.InBokmal("Ny tittel", "Ny.") },
                     ("If-Match", updates[2].Tag!)
                 )
             ).Status

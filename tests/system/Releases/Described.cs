@@ -13,9 +13,12 @@ internal static class Described
         {
             null => null,
             string or bool or Enum or byte or int or long or Guid => value.ToString(),
-            double it => it.ToString(CultureInfo.InvariantCulture),
-            TimeSpan it => it.ToString("c", CultureInfo.InvariantCulture),
-            IFormattable it when it.GetType().Namespace == "System" => it.ToString("O", CultureInfo.InvariantCulture),
+            double number => number.ToString(CultureInfo.InvariantCulture),
+            TimeSpan duration => duration.ToString("c", CultureInfo.InvariantCulture),
+            IFormattable formattable when formattable.GetType().Namespace == "System" => formattable.ToString(
+                "O",
+                CultureInfo.InvariantCulture
+            ),
             _ when IsUnset(value) => null,
             IDictionary pairs => new JsonObject(
                 pairs.Keys.Cast<object>().Select(it => KeyValuePair.Create(it.ToString()!, Of(pairs[it])))

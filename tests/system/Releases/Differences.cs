@@ -19,9 +19,9 @@ internal static class Differences
                         ? Of($"{where}.{member.Key}", member.Value, json[member.Key], changing)
                         : [$"{where}.{member.Key} is gone"]
                 ),
-            (JsonArray was, JsonArray it) when was.Count == it.Count => was.Zip(it)
+            (JsonArray was, JsonArray current) when was.Count == current.Count => was.Zip(current)
                 .SelectMany((pair, i) => Of($"{where}[{i}]", pair.First, pair.Second, changing)),
-            (JsonArray was, JsonArray it) => [$"{where} had {was.Count} elements and has {it.Count}"],
+            (JsonArray was, JsonArray current) => [$"{where} had {was.Count} elements and has {current.Count}"],
             _ => JsonNode.DeepEquals(golden, now) || IsSameTime(golden, now)
                 ? []
                 : [$"{where} was {Text(golden)} and is {Text(now)}"],
@@ -29,7 +29,7 @@ internal static class Differences
 
     /// <summary>The same instant and offset, with however many digits after the second.</summary>
     private static bool IsSameTime(JsonNode? golden, JsonNode? now) =>
-        Time(golden) is { } was && Time(now) is { } it && was.EqualsExact(it);
+        Time(golden) is { } was && Time(now) is { } current && was.EqualsExact(current);
 
     private static DateTimeOffset? Time(JsonNode? node) =>
         node is JsonValue value

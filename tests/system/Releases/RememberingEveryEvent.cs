@@ -57,11 +57,11 @@ public class RememberingEveryEvent
     public async Task has_everything_that_each_had(string version) =>
         Assert.Empty(
             (await Events(new(version)))
-                .SelectMany(it =>
+                .SelectMany(stored =>
                     Differences.Of(
-                        it.Type,
-                        JsonNode.Parse(it.Payload),
-                        JsonNode.Parse(ReadAndWritten(it.Type, it.Payload)),
+                        stored.Type,
+                        JsonNode.Parse(stored.Payload),
+                        JsonNode.Parse(ReadAndWritten(stored.Type, stored.Payload)),
                         "textsHash"
                     )
                 )

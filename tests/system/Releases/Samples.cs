@@ -17,26 +17,27 @@ internal sealed class Samples
         var number = ++_made;
         return (Nullable.GetUnderlyingType(type) ?? type) switch
         {
-            var it when it == typeof(string) => string.Create(CultureInfo.InvariantCulture, $"text {number}"),
-            var it when it == typeof(bool) => true,
-            var it when it == typeof(byte) => (byte)number,
-            var it when it == typeof(int) => number,
-            var it when it == typeof(long) => number + (1L << 40),
-            var it when it == typeof(double) => number + 0.25,
-            var it when it == typeof(Guid) => new Guid(number, 0, 0, new byte[8]),
-            var it when it == typeof(DateTimeOffset) => noon.AddMinutes(number),
-            var it when it == typeof(DateTime) => noon.DateTime.AddMinutes(number),
-            var it when it == typeof(TimeSpan) => TimeSpan.FromMinutes(number),
-            var it when it == typeof(DateOnly) => DateOnly.FromDateTime(noon.DateTime).AddDays(number),
-            var it when it == typeof(TimeOnly) => new TimeOnly(12, 0).AddMinutes(number),
-            var it when it.GetCustomAttribute<IdFormatAttribute>() is { } format => Id(it, format, number),
-            { IsEnum: true } it => Enum.GetValues(it).GetValue(1 + (number % (Enum.GetValues(it).Length - 1)))!,
-            { IsGenericType: true } it when it.GetGenericTypeDefinition() == typeof(ImmutableArray<>) => List(
-                it.GetGenericArguments()[0]
+            var actual when actual == typeof(string) => string.Create(CultureInfo.InvariantCulture, $"text {number}"),
+            var actual when actual == typeof(bool) => true,
+            var actual when actual == typeof(byte) => (byte)number,
+            var actual when actual == typeof(int) => number,
+            var actual when actual == typeof(long) => number + (1L << 40),
+            var actual when actual == typeof(double) => number + 0.25,
+            var actual when actual == typeof(Guid) => new Guid(number, 0, 0, new byte[8]),
+            var actual when actual == typeof(DateTimeOffset) => noon.AddMinutes(number),
+            var actual when actual == typeof(DateTime) => noon.DateTime.AddMinutes(number),
+            var actual when actual == typeof(TimeSpan) => TimeSpan.FromMinutes(number),
+            var actual when actual == typeof(DateOnly) => DateOnly.FromDateTime(noon.DateTime).AddDays(number),
+            var actual when actual == typeof(TimeOnly) => new TimeOnly(12, 0).AddMinutes(number),
+            var actual when actual.GetCustomAttribute<IdFormatAttribute>() is { } format => Id(actual, format, number),
+            { IsEnum: true } actual => Enum.GetValues(actual)
+                .GetValue(1 + (number % (Enum.GetValues(actual).Length - 1)))!,
+            { IsGenericType: true } actual when actual.GetGenericTypeDefinition() == typeof(ImmutableArray<>) => List(
+                actual.GetGenericArguments()[0]
             ),
-            { IsGenericType: true } it when it.GetGenericTypeDefinition() == typeof(ImmutableSortedDictionary<,>) =>
-                Dictionary(it),
-            var it => Made(it),
+            { IsGenericType: true } actual
+                when actual.GetGenericTypeDefinition() == typeof(ImmutableSortedDictionary<,>) => Dictionary(actual),
+            var actual => Made(actual),
         };
     }
 

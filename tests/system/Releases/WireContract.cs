@@ -48,11 +48,11 @@ internal static class WireContract
             ["enums"] = Object(
                 typeof(GrainAccess).Assembly.GetTypes().Where(it => it is { IsEnum: true, IsPublic: true }),
                 it => it.Name,
-                it =>
+                enumType =>
                     Object(
-                        Enum.GetNames(it),
+                        Enum.GetNames(enumType),
                         name => name,
-                        name => Convert.ToInt64(Enum.Parse(it, name), CultureInfo.InvariantCulture)
+                        name => Convert.ToInt64(Enum.Parse(enumType, name), CultureInfo.InvariantCulture)
                     )
             ),
         };

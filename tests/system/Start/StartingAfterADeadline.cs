@@ -77,7 +77,7 @@ public class StartingAfterADeadline
 
     private static async Task<string?> State(HttpClient by, Uri hearing)
     {
-        using var it = JsonDocument.Parse(await by.GetStringAsync(hearing));
-        return it.RootElement.GetProperty("state").GetString();
+        using var document = JsonDocument.Parse(await by.GetStringAsync(hearing));
+        return document.RootElement.GetProperty("state").GetString();
     }
 }

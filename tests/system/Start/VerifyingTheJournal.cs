@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Start;
@@ -77,19 +78,7 @@ public class VerifyingTheJournal
     {
         var server = await Server.On(database);
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
-        var update = new
-        {
-            owner = "kbt",
-            texts = new[]
-            {
-                new
-                {
-                    language = "nb",
-                    title = "Nytt",
-                    body = "Noe",
-                },
-            },
-        };
+        var update = ExampleItems.Update("kbt", body: "Noe");
         Assert.Equal(HttpStatusCode.Created, (await server.Operator.PostAsJsonAsync("/v1/updates", update)).StatusCode);
         return server;
     }

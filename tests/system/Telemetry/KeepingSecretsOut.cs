@@ -348,21 +348,15 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
                 server.Operator,
                 "POST",
                 "/v1/activities",
-                new
-                {
-                    owner = "kbt",
-                    kind = "gathering",
-                    title = "Fagdag",
-                    format = "physical",
-                    period = "2025-09",
-                    pools = new { physical = new { } },
-                }
+                ExampleItems.Activity("kbt", title: "Fagdag", kind: "gathering", period: "2025-09")
             )
-        ).GetProperty("id").GetString();
+        )
+            .GetProperty("id")
+            .GetString();
         var there = $"/v1/activities/{activity}";
         foreach (var step in new[] { "confirm", "hold" })
         {
-            await Done(server.Operator, "POST", $"{there}/{step}", new { }, ("If-Match", "*"));
+            await Done(server.Operator, "POST", $"{there}/{step}", new { }, IfMatch.Any);
         }
 
         await Done(

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
 
@@ -26,18 +27,11 @@ public class KeepingWhoTakesPartOut
             await Sent(
                 server.Operator,
                 "/v1/activities",
-                new
-                {
-                    owner = "kbt",
-                    kind = "course",
-                    title = "Kurs",
-                    format = "physical",
-                    starts = "2099-09-15T09:00",
-                    ends = "2099-09-15T10:00",
-                    pools = new { physical = new { capacity = 1 } },
-                }
+                ExampleItems.Activity("kbt", "2099-09-15T09:00", "2099-09-15T10:00", seats: 1)
             )
-        ).GetProperty("id").GetString()!;
+        )
+            .GetProperty("id")
+            .GetString()!;
         foreach (var step in new[] { "confirm", "open" })
         {
             using HttpRequestMessage request = new(HttpMethod.Post, $"/v1/activities/{activity}/{step}")

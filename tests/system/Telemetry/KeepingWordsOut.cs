@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
 
@@ -65,21 +66,13 @@ public class KeepingWordsOut
         kbt.DefaultRequestHeaders.Add("Idempotency-Key", "canaryrepeat");
         var draft = await kbt.PostAsJsonAsync(
             "/v1/updates",
-            new
-            {
-                owner = "kbt",
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Canarytitle",
-                        body = "Canarybody som ingen skal finne.",
-                    },
-                },
-                inviteCentres = new[] { "sagatun" },
-                tags = new[] { "canarytag" },
-            }
+            ExampleItems.Update(
+                "kbt",
+                "Canarytitle",
+                body: "Canarybody som ingen skal finne.",
+                inviteCentres: ["sagatun"],
+                tags: ["canarytag"]
+            )
         );
         Assert.Equal(HttpStatusCode.Created, draft.StatusCode);
         var update = (await Json(draft)).GetProperty("id").GetString()!;
@@ -102,18 +95,7 @@ public class KeepingWordsOut
             kbt,
             HttpMethod.Patch,
             $"/v1/updates/{update}",
-            new
-            {
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Canarytitle to",
-                        body = "Canaryagain.",
-                    },
-                },
-            },
+            new { texts = ExampleItems.InBokmal("Canarytitle to", "Canaryagain.") },
             published.Headers.ETag!.ToString()
         );
         Assert.Equal(HttpStatusCode.OK, revised.StatusCode);

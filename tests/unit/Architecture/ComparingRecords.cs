@@ -18,11 +18,11 @@ public class ComparingRecords
     {
         var compared = new[] { typeof(GrainAccess).Assembly, typeof(IAggregateDefinition<,>).Assembly }
             .SelectMany(it => it.GetTypes())
-            .Where(it =>
-                it.IsClass
-                && !it.IsGenericTypeDefinition
-                && it.GetMethod(nameof(Equals), [it]) is { } equals
-                && equals.DeclaringType == it
+            .Where(type =>
+                type.IsClass
+                && !type.IsGenericTypeDefinition
+                && type.GetMethod(nameof(Equals), [type]) is { } equals
+                && equals.DeclaringType == type
                 && !equals.IsDefined(typeof(CompilerGeneratedAttribute))
             )
             .ToArray();

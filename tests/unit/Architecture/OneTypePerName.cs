@@ -23,10 +23,10 @@ public class OneTypePerName
             typeof(NetworkBackend.Shared.Texts.Difference),
         }
             .SelectMany(it => it.Assembly.GetTypes())
-            .Where(it =>
-                !it.IsNested
-                && !it.Name.Contains('<')
-                && it.Namespace?.StartsWith("NetworkBackend", StringComparison.Ordinal) == true
+            .Where(type =>
+                !type.IsNested
+                && !type.Name.Contains('<')
+                && type.Namespace?.StartsWith("NetworkBackend", StringComparison.Ordinal) == true
             )
             .GroupBy(it => it.Name.Split('`')[0], StringComparer.Ordinal)
             .Where(it => it.Select(type => type.Namespace).Distinct().Count() > 1)

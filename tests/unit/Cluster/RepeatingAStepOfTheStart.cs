@@ -23,7 +23,10 @@ public class RepeatingAStepOfTheStart
         Assert.Equal(
             7,
             await Retry(inCluster)
-                .Run(_ => failures.TryDequeue(out var it) ? Task.FromException<int>(it) : Task.FromResult(7), default)
+                .Run(
+                    _ => failures.TryDequeue(out var failure) ? Task.FromException<int>(failure) : Task.FromResult(7),
+                    default
+                )
         );
     }
 

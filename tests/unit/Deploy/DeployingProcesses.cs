@@ -47,9 +47,9 @@ public partial class DeployingProcesses
                 .All()
                 .Select(it => it.Name)
                 .Order(StringComparer.Ordinal)
-                .OrderBy(it =>
-                    it[0] is 'c' ? 0
-                    : it[0] is 'K' ? 1
+                .OrderBy(name =>
+                    name[0] is 'c' ? 0
+                    : name[0] is 'K' ? 1
                     : 2
                 )
         );
@@ -137,10 +137,10 @@ public partial class DeployingProcesses
                 )
             );
             Assert.Equal(("false", "false"), (pod.Get("automountServiceAccountToken"), pod.Get("enableServiceLinks")));
-            Assert.All(["startupProbe", "readinessProbe", "livenessProbe"], it =>
+            Assert.All(["startupProbe", "readinessProbe", "livenessProbe"], probe =>
                 Assert.Equal(
-                    it == "readinessProbe" ? "/health/ready" : "/health/live",
-                    container.GetProperty(it).GetProperty("httpGet").Get("path")
+                    probe == "readinessProbe" ? "/health/ready" : "/health/live",
+                    container.GetProperty(probe).GetProperty("httpGet").Get("path")
                 )
             );
         });

@@ -85,9 +85,9 @@ public partial class DocumentationFiles
         var words = string.Concat(
             Directory
                 .GetFiles(Path.Combine(Repository.Root, "web"), "*.cs", SearchOption.AllDirectories)
-                .Where(it =>
-                    it.EndsWith("Words.cs", StringComparison.Ordinal)
-                    || it.EndsWith("Messages.cs", StringComparison.Ordinal)
+                .Where(file =>
+                    file.EndsWith("Words.cs", StringComparison.Ordinal)
+                    || file.EndsWith("Messages.cs", StringComparison.Ordinal)
                 )
                 .Select(File.ReadAllText)
         );

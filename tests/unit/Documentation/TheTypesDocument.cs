@@ -65,9 +65,9 @@ public partial class TheTypesDocument
     {
         var source = string.Concat(
             Sources("grains.interfaces")
-                .Where(it =>
-                    it.Contains("class WaitingTypes", StringComparison.Ordinal)
-                    || it.Contains("class RestoreTaskTypes", StringComparison.Ordinal)
+                .Where(code =>
+                    code.Contains("class WaitingTypes", StringComparison.Ordinal)
+                    || code.Contains("class RestoreTaskTypes", StringComparison.Ordinal)
                 )
         );
         var comments = Constant()

@@ -30,11 +30,11 @@ public class SummingIncrements
     private static IEnumerable<string> FeedRows(params (string Feed, int Version, FeedEvent Change)[] events)
     {
         var statements =
-            from it in events
+            from recorded in events
             from row in new FeedDefinition().Rows(
-                new(it.Feed, it.Change, Feed.Empty, Feed.Empty, it.Version, joined.At)
+                new(recorded.Feed, recorded.Change, Feed.Empty, Feed.Empty, recorded.Version, joined.At)
             )
-            select BatchStatement.Of(it.Version, row, position: 1);
+            select BatchStatement.Of(recorded.Version, row, position: 1);
         return Increments
             .Summed([.. statements])
             .Select(it => it.Statement)

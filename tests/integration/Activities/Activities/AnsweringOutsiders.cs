@@ -75,21 +75,12 @@ public class AnsweringOutsiders(RunningGateway gateway)
         var (owner, starts) = (await gateway.Centre(), TestClock.Now.AddDays(30));
         var activity = await gateway.Operator.Post(
             "/v1/activities",
-            new
-            {
-                owner,
-                kind = "course",
-                title = "Kurs",
-                format = "physical",
-                starts,
-                ends = starts.AddHours(3),
-                pools = new { physical = new { capacity = 9 } },
-            }
+            ExampleItems.Activity(owner, starts, starts.AddHours(3), seats: 9)
         );
         var there = $"/v1/activities/{activity.Text("id")}";
         foreach (var step in new[] { "confirm", "open" })
         {
-            Assert.Equal(200, (await gateway.Operator.Post($"{there}/{step}", null, ("If-Match", "*"))).Status);
+            Assert.Equal(200, (await gateway.Operator.Post($"{there}/{step}", null, IfMatch.Any)).Status);
         }
 
         return (there, owner);

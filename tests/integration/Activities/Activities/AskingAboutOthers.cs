@@ -100,9 +100,9 @@ public class AskingAboutOthers
         {
             var usual = services.Single(it => it.ServiceType == typeof(IReadModel)).ImplementationType!;
             services.Replace(
-                ServiceDescriptor.Singleton<IReadModel>(it =>
+                ServiceDescriptor.Singleton<IReadModel>(provider =>
                 {
-                    _behind = (IReadModel)ActivatorUtilities.CreateInstance(it, usual);
+                    _behind = (IReadModel)ActivatorUtilities.CreateInstance(provider, usual);
                     return this;
                 })
             );
@@ -122,9 +122,9 @@ public class AskingAboutOthers
             {
                 return
                 [
-                    .. _sent.Where(it =>
-                        it.Contains("regist", StringComparison.Ordinal)
-                        || it.Contains("person", StringComparison.Ordinal)
+                    .. _sent.Where(statement =>
+                        statement.Contains("regist", StringComparison.Ordinal)
+                        || statement.Contains("person", StringComparison.Ordinal)
                     ),
                 ];
             }

@@ -17,7 +17,7 @@ public class AskingQuestions(RunningGateway gateway)
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         Assert.Empty(Questions(await gateway.Public.Get(there)));
-        Task<Reply> Change(object profile) => editor.Patch(there, new { profile }, ("If-Match", "*"));
+        Task<Reply> Change(object profile) => editor.Patch(there, new { profile }, IfMatch.Any);
         Assert.Equal(
             ["food", "overnight"],
             Questions(
@@ -37,12 +37,10 @@ public class AskingQuestions(RunningGateway gateway)
 
         Assert.Equal(
             ["transport"],
-            Questions(await editor.Patch(there, new { questions = new[] { "transport" } }, ("If-Match", "*")))
+            Questions(await editor.Patch(there, new { questions = new[] { "transport" } }, IfMatch.Any))
         );
-        Assert.Equal(["transport"], Questions(await editor.Patch(there, new { place = "Hamar" }, ("If-Match", "*"))));
-        Assert.Empty(
-            Questions(await editor.Patch(there, new { questions = Array.Empty<string>() }, ("If-Match", "*")))
-        );
+        Assert.Equal(["transport"], Questions(await editor.Patch(there, new { place = "Hamar" }, IfMatch.Any)));
+        Assert.Empty(Questions(await editor.Patch(there, new { questions = Array.Empty<string>() }, IfMatch.Any)));
     }
 
     [Fact]

@@ -27,15 +27,7 @@ public class BeingADateOfAnOffering(RunningGateway gateway)
                     holidays = "open",
                     from = "2099-03-02",
                     until = "2099-03-03",
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = weekly,
-                            body = "",
-                        },
-                    },
+                    texts = ExampleItems.InBokmal(weekly, ""),
                     times = new[]
                     {
                         new
@@ -70,15 +62,13 @@ public class BeingADateOfAnOffering(RunningGateway gateway)
         ).IsProblem(422, "activity.no_such_offering");
 
     private static object Plan(string owner, string offering, string title) =>
-        new
-        {
+        ExampleItems.Activity(
             owner,
-            kind = "gathering",
+            "2099-03-02T10:00",
+            "2099-03-02T12:00",
             title,
-            format = "physical",
-            starts = "2099-03-02T10:00",
-            ends = "2099-03-02T12:00",
-            pools = new { physical = new { capacity = 8 } },
-            offering,
-        };
+            kind: "gathering",
+            seats: 8,
+            offering: offering
+        );
 }

@@ -57,7 +57,7 @@ public class ChangingSingleFields(RunningGateway gateway)
                     rules = new { offerHours = 24 },
                     pools = new { physical = new { capacity = 25 } },
                 },
-                ("If-Match", "*")
+                IfMatch.Any
             )
         ).IsStatus(200);
 
@@ -87,26 +87,13 @@ public class ChangingSingleFields(RunningGateway gateway)
         var proposed = (
             await editor.Post(
                 "/v1/activities",
-                new
-                {
-                    owner = centre,
-                    kind = "seminar",
-                    title = "Om håp",
-                    place = "Hamar",
-                    format = "physical",
-                    period = "2030-05",
-                    pools = new { physical = new { } },
-                }
+                ExampleItems.Activity(centre, title: "Om håp", kind: "seminar", period: "2030-05", place: "Hamar")
             )
         ).IsStatus(201);
         var there = $"/v1/activities/{proposed.Text("id")}";
 
         var changed = (
-            await editor.Patch(
-                there,
-                new { profile = new { kind = "seminar", title = "Uten sted" } },
-                ("If-Match", "*")
-            )
+            await editor.Patch(there, new { profile = new { kind = "seminar", title = "Uten sted" } }, IfMatch.Any)
         ).IsStatus(200);
         Assert.False(Has(changed, "place"));
     }

@@ -7,8 +7,6 @@ namespace NetworkBackend.Tests.Activities;
 [Collection("site")]
 public class ChangingThePlace(RunningGateway gateway)
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
-
     [Fact]
     public async Task shows_staff_whom_it_touches_and_then_tells_each_of_them()
     {
@@ -23,15 +21,15 @@ public class ChangingThePlace(RunningGateway gateway)
         await organiser.Open(page);
         await organiser.Press("Lagre", ("sted", "Storgata 1, Hamar"));
         await organiser.Press("Samme sted, bare rettet");
-        Assert.DoesNotContain("Endret etter", await gateway.Behind(ola.Link()), StringComparison.Ordinal);
+        Assert.DoesNotContain("Endret etter", await gateway.Behind(ola.Path), StringComparison.Ordinal);
 
         await organiser.Press("Lagre", ("sted", "Skoleveien 9, Elverum"));
-        Assert.Contains("Disse får e-post: Kari", organiser.Text, StringComparison.Ordinal);
+        organiser.Shows("Disse får e-post: Kari");
         Assert.Equal("Storgata 1, Hamar", (await gateway.Public.Get(there)).Text("place"));
         await organiser.Press("Lagre og gi beskjed", ("grunn", "Oppussing"));
 
         Assert.Contains("Sted: Skoleveien 9, Elverum", (await gateway.Mail(hers, 2)).Text, StringComparison.Ordinal);
-        Assert.Contains("Endret etter påmeldingen: sted.", await gateway.Behind(ola.Link()), StringComparison.Ordinal);
+        Assert.Contains("Endret etter påmeldingen: sted.", await gateway.Behind(ola.Path), StringComparison.Ordinal);
         Assert.Contains(
             "Ola",
             Assert.Single(organiser.Page.QuerySelectorAll("#kontakt li")).TextContent,
@@ -48,28 +46,23 @@ public class ChangingThePlace(RunningGateway gateway)
         using var organiser = await Visitor.For(gateway, centre);
         var created = await gateway.Operator.Post(
             "/v1/activities",
-            new
-            {
-                owner = centre,
-                kind = "course",
-                title = "Kurs",
-                format = "physical",
-                place = "Hamar",
-                starts = "2099-01-19T18:00",
-                ends = "2099-01-21T20:00",
-                pools = new { physical = new { } },
-                programme = Enumerable
+            ExampleItems.Activity(
+                centre,
+                "2099-01-19T18:00",
+                "2099-01-21T20:00",
+                place: "Hamar",
+                programme: Enumerable
                     .Range(19, 3)
                     .Select(day => new
                     {
                         title = "Kveld",
                         starts = $"2099-01-{day}T18:00",
                         ends = $"2099-01-{day}T20:00",
-                    }),
-            }
+                    })
+            )
         );
         var id = created.IsStatus(201).Text("id");
-        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
 
         await organiser.Open($"/desk/{centre}/aktiviteter/{id}/endre");
         await organiser.Press("Avlys", ("sted", "Elverum"), ("dag-2099-01-21", "2099-01-28"));
@@ -109,17 +102,17 @@ public class ChangingThePlace(RunningGateway gateway)
             }
         );
         var there = $"/v1/activities/{created.IsStatus(201).Text("id")}";
-        (await gateway.Operator.Post($"{there}/confirm", null, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Post($"{there}/confirm", null, IfMatch.Any)).IsStatus(200);
 
         await organiser.Open($"/desk/{centre}");
-        Assert.Contains(Question, organiser.Text, StringComparison.Ordinal);
+        organiser.Shows(Question);
         await organiser.Follow("Det som står på programmet");
         await organiser.Open(organiser.Page.QuerySelector(".tasks a")!.GetAttribute("href")!);
         await organiser.Press("Lagre", ("sted", "Biblioteket, Hamar"), ("adgang", "ContactFirst"), ("pris", ""));
         await organiser.Open($"/desk/{centre}");
 
         var saved = await gateway.Public.Get(there);
-        Assert.DoesNotContain(Question, organiser.Text, StringComparison.Ordinal);
+        organiser.ShowsNo(Question);
         Assert.Equal(("contact-first", "2099-01-10"), (saved.Text("access"), saved.Text("signUpUntil")));
         Assert.False(saved.Json.TryGetProperty("price", out var price) && price.GetString() is not null);
     }
@@ -128,7 +121,7 @@ public class ChangingThePlace(RunningGateway gateway)
     public async Task keeps_what_an_earlier_program_omits_and_refuses_what_cannot_be()
     {
         var (editor, centre, there) = await RegisteringByName.Open(gateway, 5);
-        Task<Reply> Patch(object change) => editor.Patch(there, change, anyVersion);
+        Task<Reply> Patch(object change) => editor.Patch(there, change, IfMatch.Any);
         (
             await Patch(
                 new

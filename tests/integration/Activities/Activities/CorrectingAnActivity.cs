@@ -11,8 +11,6 @@ namespace NetworkBackend.Tests.Activities;
 [Trait("Size", "rest")]
 public class CorrectingAnActivity(RunningGateway gateway)
 {
-    private static readonly (string, string) any = ("If-Match", "*");
-
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
     [Fact]
@@ -20,9 +18,15 @@ public class CorrectingAnActivity(RunningGateway gateway)
     {
         var (path, id) = await Confirmed(inHours: 100);
         (
-            await gateway.Operator.Post($"{path}/shape", new { to = "cancelled", reason = "Kari er innlagt" }, any)
+            await gateway.Operator.Post(
+                $"{path}/shape",
+                new { to = "cancelled", reason = "Kari er innlagt" },
+                IfMatch.Any
+            )
         ).IsStatus(200);
-        (await gateway.Operator.Post($"{path}/shape", new { to = "cancelled", reason = "Sykdom" }, any)).IsStatus(200);
+        (
+            await gateway.Operator.Post($"{path}/shape", new { to = "cancelled", reason = "Sykdom" }, IfMatch.Any)
+        ).IsStatus(200);
         var erased = (await gateway.Operator.Post($"{path}/redactions", new { reason = "Et navn" })).IsStatus(200);
         Assert.Equal(("Sykdom", 1), (erased.Text("reason"), erased.Json.GetProperty("sequence").GetInt32()));
         var announcement = await Announcement(id);
@@ -50,12 +54,16 @@ public class CorrectingAnActivity(RunningGateway gateway)
                     eraseEarlier = true,
                     tags = new[] { "a", "b" },
                 },
-                any
+                IfMatch.Any
             )
         ).IsStatus(200);
-        (await gateway.Operator.Patch(path, new { tags = new[] { "b" } }, any)).IsStatus(200);
+        (await gateway.Operator.Patch(path, new { tags = new[] { "b" } }, IfMatch.Any)).IsStatus(200);
         (
-            await gateway.Operator.Patch(path, new { profile = new { kind = "gathering", title = "Kveld" } }, any)
+            await gateway.Operator.Patch(
+                path,
+                new { profile = new { kind = "gathering", title = "Kveld" } },
+                IfMatch.Any
+            )
         ).IsStatus(200);
         var content = (await Announcement(id)).Content;
         Assert.Equal(("Kveld", "b"), (content.Texts.Single().Title, content.Tags.Single()));
@@ -70,7 +78,11 @@ public class CorrectingAnActivity(RunningGateway gateway)
     {
         var (path, id) = await Confirmed(inHours: -5);
         (
-            await gateway.Operator.Post($"{path}/hold", new { askParticipants, attended = new { physical } }, any)
+            await gateway.Operator.Post(
+                $"{path}/hold",
+                new { askParticipants, attended = new { physical } },
+                IfMatch.Any
+            )
         ).IsStatus(200);
         await Waiting.Until(() => Grains.Activity(id).Tell(default));
         (await gateway.Operator.Get($"{path}/evaluation")).IsStatus(status);
@@ -80,15 +92,19 @@ public class CorrectingAnActivity(RunningGateway gateway)
     public async Task changes_only_words_once_it_was_held()
     {
         var (path, _) = await Confirmed(inHours: -5);
-        (await gateway.Operator.Post($"{path}/hold", null, any)).IsStatus(200);
-        (await gateway.Operator.Patch(path, new { title = "Rettet" }, any)).IsStatus(409);
-        (await gateway.Operator.Patch(path, new { kind = "course", eraseEarlier = true }, any)).IsStatus(409);
+        (await gateway.Operator.Post($"{path}/hold", null, IfMatch.Any)).IsStatus(200);
+        (await gateway.Operator.Patch(path, new { title = "Rettet" }, IfMatch.Any)).IsStatus(409);
+        (await gateway.Operator.Patch(path, new { kind = "course", eraseEarlier = true }, IfMatch.Any)).IsStatus(409);
         (
-            await gateway.Operator.Patch(path, new { rules = new { retentionDays = 700 }, eraseEarlier = true }, any)
+            await gateway.Operator.Patch(
+                path,
+                new { rules = new { retentionDays = 700 }, eraseEarlier = true },
+                IfMatch.Any
+            )
         ).IsStatus(409);
         Assert.Equal(
             "Rettet",
-            (await gateway.Operator.Patch(path, new { title = "Rettet", eraseEarlier = true }, any))
+            (await gateway.Operator.Patch(path, new { title = "Rettet", eraseEarlier = true }, IfMatch.Any))
                 .IsStatus(200)
                 .Text("title")
         );
@@ -98,7 +114,7 @@ public class CorrectingAnActivity(RunningGateway gateway)
     public async Task shows_no_participant_to_an_old_session()
     {
         var (path, id) = await Confirmed(inHours: 100);
-        (await gateway.Operator.Post($"{path}/open", null, any)).IsStatus(200);
+        (await gateway.Operator.Post($"{path}/open", null, IfMatch.Any)).IsStatus(200);
         RegistrationId who = new(
             (await gateway.Operator.Post($"{path}/registrations", new { mode = "physical", name = "Per" }))
                 .IsStatus(201)
@@ -130,19 +146,18 @@ public class CorrectingAnActivity(RunningGateway gateway)
         var id = (
             await gateway.Operator.Post(
                 "/v1/activities",
-                new
-                {
-                    owner = await gateway.Centre(),
-                    kind = "gathering",
-                    title = "Kveld",
-                    format = "physical",
-                    pools = new { physical = new { } },
-                    starts = TestClock.Now.AddHours(inHours),
-                    ends = TestClock.Now.AddHours(inHours + 2),
-                }
+                ExampleItems.Activity(
+                    await gateway.Centre(),
+                    TestClock.Now.AddHours(inHours),
+                    TestClock.Now.AddHours(inHours + 2),
+                    "Kveld",
+                    kind: "gathering"
+                )
             )
-        ).IsStatus(201).Text("id");
-        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, any)).IsStatus(200);
+        )
+            .IsStatus(201)
+            .Text("id");
+        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
         return ($"/v1/activities/{id}", new(id));
     }
 }

@@ -7,13 +7,11 @@ namespace NetworkBackend.Tests.Activities;
 [Trait("Size", "rest")]
 public class FindingActivitiesByPlace(RunningGateway gateway)
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
-
     [Fact]
     public async Task understands_towns_postcodes_and_neighbouring_places()
     {
         var owner = await gateway.Centre();
-        (await gateway.Operator.Patch($"/v1/centres/{owner}", new { place = "Hamar" }, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Patch($"/v1/centres/{owner}", new { place = "Hamar" }, IfMatch.Any)).IsStatus(200);
         await Publish(owner, "Huskurs", place: null, new { kind = "house", centre = owner });
         await Publish(owner, "Bykurs", "Rådhuset, Hamar", new { kind = "elsewhere" });
         await Publish(owner, "Hotellkurs", "Scandic Lerkendal, Trondheim", new { kind = "elsewhere" });
@@ -41,20 +39,16 @@ public class FindingActivitiesByPlace(RunningGateway gateway)
     {
         var proposed = await gateway.Operator.Post(
             "/v1/activities",
-            new
-            {
+            ExampleItems.Activity(
                 owner,
-                kind = "course",
+                "2099-09-15T17:00",
+                "2099-09-15T19:00",
                 title,
-                format = "physical",
-                place,
-                location,
-                starts = "2099-09-15T17:00",
-                ends = "2099-09-15T19:00",
-                pools = new { physical = new { } },
-            }
+                place: place,
+                location: location
+            )
         );
         var id = proposed.IsStatus(201).Text("id");
-        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
     }
 }

@@ -55,7 +55,7 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
     public async Task has_its_own_page_sign_up_and_calendar()
     {
         var id = await Publish(await gateway.Centre(), "Gruppeintervju", listed: false);
-        (await gateway.Operator.Post($"/v1/activities/{id}/open", null, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/activities/{id}/open", null, IfMatch.Any)).IsStatus(200);
         var page = Encoding.UTF8.GetString((await gateway.Public.Get($"/aktiviteter/{id}")).IsStatus(200).Body);
         Assert.Contains("<meta name=\"robots\" content=\"noindex\">", page, StringComparison.Ordinal);
         Assert.Contains($"href=\"/pamelding/{id}?", page, StringComparison.Ordinal);
@@ -70,7 +70,7 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
             await gateway.Operator.Patch(
                 $"/v1/activities/{id}",
                 new { profile = new { kind = "dialogue", title = "Ny tittel" } },
-                ("If-Match", "*")
+                IfMatch.Any
             )
         ).IsStatus(200);
         Assert.Contains(
@@ -97,7 +97,7 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
         var id = await Publish(centre, "Gruppeintervju", listed: null);
         await Waiting.Until(async () => (await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Any());
         var since = await gateway.Public.ToTheEnd("/v1/changes?limit=100&types=activity.changed");
-        (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = false }, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = false }, IfMatch.Any)).IsStatus(200);
         Assert.Empty((await gateway.Public.Get($"/v1/activities?centre={centre}")).Items);
         await Waiting.Until(async () => !(await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Any());
         Assert.True(
@@ -107,7 +107,7 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
                 .GetBoolean()
         );
 
-        (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = true }, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = true }, IfMatch.Any)).IsStatus(200);
         Assert.Single((await gateway.Public.Get($"/v1/activities?centre={centre}")).Items);
     }
 
@@ -125,20 +125,18 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
         List<string?> earlier = [];
         for (var time = 0; time < 3; time++)
         {
-            await Waiting.Until(async () => await Announcements() is [var it] && !earlier.Contains(it));
+            await Waiting.Until(async () =>
+                await Announcements() is [var announcement] && !earlier.Contains(announcement)
+            );
             earlier.AddRange(await Announcements());
             Assert.Contains(
                 id,
                 Encoding.UTF8.GetString((await gateway.Public.Get($"/nyheter/{earlier[^1]}")).Body),
                 StringComparison.Ordinal
             );
-            (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = false }, ("If-Match", "*"))).IsStatus(
-                200
-            );
+            (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = false }, IfMatch.Any)).IsStatus(200);
             await Waiting.Until(async () => (await gateway.Public.Get($"/v1/updates/{earlier[^1]}")).Status == 410);
-            (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = true }, ("If-Match", "*"))).IsStatus(
-                200
-            );
+            (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = true }, IfMatch.Any)).IsStatus(200);
         }
     }
 
@@ -149,28 +147,26 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
         var id = await Publish(centre, "Dialogcafé", listed: null);
         var key = await gateway.KeyFor(centre, "editor", "activities.write");
 
-        (await key.Patch($"/v1/activities/{id}", new { listed = false }, ("If-Match", "*"))).IsStatus(200);
+        (await key.Patch($"/v1/activities/{id}", new { listed = false }, IfMatch.Any)).IsStatus(200);
 
-        (await key.Patch($"/v1/activities/{id}", new { listed = true }, ("If-Match", "*"))).IsStatus(403);
+        (await key.Patch($"/v1/activities/{id}", new { listed = true }, IfMatch.Any)).IsStatus(403);
     }
 
     private async Task<string> Publish(string owner, string title, bool? listed)
     {
-        object plan = new
-        {
+        object plan = ExampleItems.Activity(
             owner,
-            kind = "dialogue",
-            title,
-            summary = "Interessant for alle",
-            format = "physical",
             starts,
-            ends = starts.AddHours(2),
-            pools = new { physical = new { capacity = 8 } },
-        };
+            starts.AddHours(2),
+            title,
+            kind: "dialogue",
+            seats: 8,
+            summary: "Interessant for alle"
+        );
         var id = (await gateway.Operator.Post("/v1/activities", listed is null ? plan : With(plan, listed.Value)))
             .IsStatus(201)
             .Text("id");
-        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
         return id;
     }
 

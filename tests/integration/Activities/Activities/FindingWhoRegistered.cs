@@ -163,9 +163,9 @@ public class FindingWhoRegistered
                 row => row.Text("detail"),
                 none
             )
-        ).Where(it =>
-            it.Contains("registrant_activity", StringComparison.Ordinal)
-            || it.Contains("SCAN", StringComparison.Ordinal)
+        ).Where(step =>
+            step.Contains("registrant_activity", StringComparison.Ordinal)
+            || step.Contains("SCAN", StringComparison.Ordinal)
         );
 
     private sealed class Key : IRegistrationsKey

@@ -153,7 +153,7 @@ public class InCalendars(RunningGateway gateway)
 
     private async Task Done(string address, object? body = null, Client? by = null)
     {
-        var answer = await (by ?? gateway.Operator).Post(address, body, ("If-Match", "*"));
+        var answer = await (by ?? gateway.Operator).Post(address, body, IfMatch.Any);
         Assert.InRange(answer.Status, 200, 201);
     }
 }

@@ -15,20 +15,11 @@ public class KeepingEmployersOut(RunningGateway gateway)
         var starts = TestClock.Now.AddDays(1);
         var activity = await gateway.Operator.Post(
             "/v1/activities",
-            new
-            {
-                owner = centre,
-                kind = "course",
-                title = "Kurs",
-                format = "physical",
-                starts,
-                ends = starts.AddHours(1),
-                pools = new { physical = new { } },
-            }
+            ExampleItems.Activity(centre, starts, starts.AddHours(1))
         );
         var there = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
-        (await gateway.Operator.Post($"{there}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
-        (await gateway.Operator.Post($"{there}/open", null, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"{there}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
+        (await gateway.Operator.Post($"{there}/open", null, IfMatch.Any)).IsStatus(200);
         return there;
     }
 
@@ -156,8 +147,8 @@ public class KeepingEmployersOut(RunningGateway gateway)
 
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
         await visitor.Open(registered.Text("privateLink"));
-        Assert.Contains("Du har plass", visitor.Text, StringComparison.Ordinal);
-        Assert.Contains("Kari", visitor.Text, StringComparison.Ordinal);
+        visitor.Shows("Du har plass");
+        visitor.Shows("Kari");
         await visitor.Press("Slett meg");
         Assert.Equal(0, await Own(kari, there));
     }

@@ -10,23 +10,14 @@ public class ListingWhatComesNext(RunningGateway gateway)
         var starts = TestClock.Now.AddDays(inDays);
         var activity = await gateway.Operator.Post(
             "/v1/activities",
-            new
-            {
-                owner = centre,
-                kind = "course",
-                title = "Kurs",
-                format = "digital",
-                starts,
-                ends = starts.AddHours(1),
-                pools = new { digital = new { } },
-            }
+            ExampleItems.Activity(centre, starts, starts.AddHours(1), format: "digital")
         );
         var id = activity.IsStatus(201).Text("id");
         (
             await (by ?? gateway.Operator).Post(
                 $"/v1/activities/{id}/confirm",
                 announce ? null : new { announce },
-                ("If-Match", "*")
+                IfMatch.Any
             )
         ).IsStatus(200);
         return id;
@@ -57,12 +48,12 @@ public class ListingWhatComesNext(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         string[] ids = [await Confirmed(centre, 1), await Confirmed(centre, 2), await Confirmed(centre, 3)];
-        (await gateway.Operator.Post($"/v1/activities/{ids[1]}/open", null, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/activities/{ids[1]}/open", null, IfMatch.Any)).IsStatus(200);
         (
             await gateway.Operator.Post(
                 $"/v1/activities/{ids[2]}/shape",
                 new { to = "cancelled", reason = "Syk" },
-                ("If-Match", "*")
+                IfMatch.Any
             )
         ).IsStatus(200);
         Assert.Equal(

@@ -23,28 +23,25 @@ public class NamingACoOrganisersNetwork(RunningGateway gateway)
         Assert.True((await membership.Accept(new(Caller.System, $"{network}:accept", ""), null, default)).Succeeded);
         var created = await gateway.Operator.Post(
             "/v1/activities",
-            new
-            {
+            ExampleItems.Activity(
                 owner,
-                organisers = new[] { coordinator, member },
-                kind = "seminar",
-                title = "Fagdag",
-                format = "physical",
-                starts = "2099-03-03T12:00",
-                ends = "2099-03-03T14:00",
-                pools = new { physical = new { } },
-            }
+                "2099-03-03T12:00",
+                "2099-03-03T14:00",
+                "Fagdag",
+                kind: "seminar",
+                organisers: [coordinator, member]
+            )
         );
         var path = $"/v1/activities/{created.IsStatus(201).Text("id")}";
         foreach (var step in new[] { $"organisers/{coordinator}/accept", $"organisers/{member}/accept", "confirm" })
         {
-            (await gateway.Operator.Post($"{path}/{step}", null, ("If-Match", "*"))).IsStatus(200);
+            (await gateway.Operator.Post($"{path}/{step}", null, IfMatch.Any)).IsStatus(200);
         }
 
         var ofOwner = await gateway.KeyFor(owner, "editor");
         foreach (var other in new[] { ofOwner, await gateway.KeyFor(member, "editor") })
         {
-            (await other.Patch(path, new { network }, ("If-Match", "*"))).IsProblem(403, "network.not_a_member");
+            (await other.Patch(path, new { network }, IfMatch.Any)).IsProblem(403, "network.not_a_member");
         }
 
         using var staff = await Visitor.For(gateway, coordinator);
@@ -52,7 +49,7 @@ public class NamingACoOrganisersNetwork(RunningGateway gateway)
         Assert.NotNull(staff.Page.QuerySelector($"[name=nettverk][value={network}]"));
         await staff.Press("Lagre", ("nettverk", network));
 
-        var edited = await ofOwner.Patch(path, new { title = "Samling" }, ("If-Match", "*"));
+        var edited = await ofOwner.Patch(path, new { title = "Samling" }, IfMatch.Any);
         Assert.Equal(network, edited.IsStatus(200).Text("network"));
     }
 }

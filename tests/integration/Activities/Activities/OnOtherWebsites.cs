@@ -38,7 +38,7 @@ public class OnOtherWebsites(RunningGateway gateway)
             await gateway.Operator.Post(
                 $"/v1/activities/{soon}/shape",
                 new { to = "cancelled", reason = "Syk" },
-                ("If-Match", "*")
+                IfMatch.Any
             )
         ).IsStatus(200);
         await Waiting.Until(async () =>
@@ -89,23 +89,13 @@ public class OnOtherWebsites(RunningGateway gateway)
     {
         var activity = await gateway.Operator.Post(
             "/v1/activities",
-            new
-            {
-                owner,
-                kind = "course",
-                title,
-                format = "physical",
-                place = "Hamar",
-                starts,
-                ends = starts.AddHours(hours),
-                pools = new { physical = new { capacity = 10 } },
-            }
+            ExampleItems.Activity(owner, starts, starts.AddHours(hours), title, seats: 10, place: "Hamar")
         );
         foreach (var step in new[] { "confirm", "open" })
         {
-            (
-                await gateway.Operator.Post($"/v1/activities/{activity.Text("id")}/{step}", null, ("If-Match", "*"))
-            ).IsStatus(200);
+            (await gateway.Operator.Post($"/v1/activities/{activity.Text("id")}/{step}", null, IfMatch.Any)).IsStatus(
+                200
+            );
         }
 
         return activity.Text("id");

@@ -19,22 +19,10 @@ public class RegisteringAPersonsId(RunningGateway gateway)
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
         var starts = TestClock.Now.AddDays(1);
-        var activity = await leader.Post(
-            "/v1/activities",
-            new
-            {
-                owner = centre,
-                kind = "course",
-                title = "Kurs",
-                format = "physical",
-                starts,
-                ends = starts.AddHours(1),
-                pools = new { physical = new { } },
-            }
-        );
+        var activity = await leader.Post("/v1/activities", ExampleItems.Activity(centre, starts, starts.AddHours(1)));
         var there = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
-        (await leader.Post($"{there}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
-        (await leader.Post($"{there}/open", null, ("If-Match", "*"))).IsStatus(200);
+        (await leader.Post($"{there}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
+        (await leader.Post($"{there}/open", null, IfMatch.Any)).IsStatus(200);
         return (centre, leader, there);
     }
 
@@ -71,8 +59,8 @@ public class RegisteringAPersonsId(RunningGateway gateway)
         using (Visitor visitor = new(gateway.Public.Http.BaseAddress!))
         {
             await visitor.Open(registered.Text("privateLink"));
-            Assert.Contains("Du har plass", visitor.Text, StringComparison.Ordinal);
-            Assert.DoesNotContain("Nordmann", visitor.Text, StringComparison.Ordinal);
+            visitor.Shows("Du har plass");
+            visitor.ShowsNo("Nordmann");
         }
 
         await gateway.Begin(there);

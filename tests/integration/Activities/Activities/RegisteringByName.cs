@@ -46,8 +46,8 @@ public class RegisteringByName(RunningGateway gateway)
             }
         );
         var there = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
-        (await editor.Post($"{there}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
-        (await editor.Post($"{there}/open", null, ("If-Match", "*"))).IsStatus(200);
+        (await editor.Post($"{there}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
+        (await editor.Post($"{there}/open", null, IfMatch.Any)).IsStatus(200);
         return (editor, centre, there);
     }
 

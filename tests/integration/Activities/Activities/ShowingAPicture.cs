@@ -74,17 +74,7 @@ public class ShowingAPicture(RunningGateway gateway)
     }
 
     private static object Plan(string owner, string picture) =>
-        new
-        {
-            owner,
-            kind = "course",
-            title = "Kurs",
-            format = "physical",
-            starts = soon,
-            ends = soon.AddHours(1),
-            pools = new { physical = new { capacity = 10 } },
-            picture,
-        };
+        ExampleItems.Activity(owner, soon, soon.AddHours(1), seats: 10, picture: picture);
 
     private async Task<string> Upload(string centre)
     {

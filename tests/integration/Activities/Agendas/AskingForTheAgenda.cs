@@ -105,15 +105,7 @@ public class AskingForTheAgenda(RunningGateway gateway)
                     access = "walk-in",
                     town = "Hamar",
                     publish = true,
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Kafé",
-                            body = "",
-                        },
-                    },
+                    texts = ExampleItems.InBokmal("Kafé", ""),
                     times = new[]
                     {
                         new

@@ -13,8 +13,6 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
     private const string Question = "Endringen gjelder folk som er påmeldt (1)",
         Tell = "Lagre og gi beskjed";
 
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
-
     [Fact]
     public async Task asks_before_a_move_and_tells_nobody_of_a_correction()
     {
@@ -24,11 +22,11 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
 
         await staff.Open($"/desk/{centre}/senteret");
         await staff.Press("Lagre", ("adresse", "Storgata 1, 2317 Hamar"));
-        Assert.Contains("Ola Hansen", staff.Text, StringComparison.Ordinal);
+        staff.Shows("Ola Hansen");
         Assert.Contains("Strogata", await gateway.Behind(link), StringComparison.Ordinal);
 
         await staff.Press("Samme sted, bare rettet");
-        Assert.DoesNotContain("Du skrev også", staff.Text, StringComparison.Ordinal);
+        staff.ShowsNo("Du skrev også");
         Assert.DoesNotMatch("Strogata|Endret etter", await gateway.Behind(link));
 
         await staff.Press("Lagre", ("adresse", "Nyveien 5, 2317 Hamar"));
@@ -45,11 +43,11 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
 
         await staff.Open($"/desk/{centre}/apningstider");
         await staff.Press("Stengt", ("dag-fra", "2099-03-04"));
-        Assert.DoesNotContain(Question, staff.Text, StringComparison.Ordinal);
+        staff.ShowsNo(Question);
 
         await staff.Press("Stengt", ("dag-fra", "2099-03-03"));
-        Assert.Contains(Question, staff.Text, StringComparison.Ordinal);
-        Assert.DoesNotContain("Ola Hansen", staff.Text, StringComparison.Ordinal);
+        staff.Shows(Question);
+        staff.ShowsNo("Ola Hansen");
         Assert.Equal(isListed, staff.Text.Contains("Malekurs", StringComparison.Ordinal));
 
         await staff.Press(Tell);
@@ -77,7 +75,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
         )
         {
             await staff.Press(button);
-            Assert.Contains(Question, staff.Text, StringComparison.Ordinal);
+            staff.Shows(Question);
 
             await staff.Press(Tell);
             Assert.Equal(
@@ -104,7 +102,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
         await staff.Send(
             new(HttpMethod.Post, $"/desk/{centre}/apningstider/kontakt") { Content = new FormUrlEncodedContent(choice) }
         );
-        Assert.Contains(Question, staff.Text, StringComparison.Ordinal);
+        staff.Shows(Question);
 
         await staff.Press(Tell);
         Assert.Contains("Nyveien 5", await gateway.Behind(link), StringComparison.Ordinal);
@@ -147,15 +145,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
                 access = "walk-in",
                 town = "Hamar",
                 publish = true,
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Maling",
-                        body = "Velkommen.",
-                    },
-                },
+                texts = ExampleItems.InBokmal("Maling", "Velkommen."),
                 times = new[]
                 {
                     new
@@ -189,24 +179,20 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
     {
         var created = await gateway.Operator.Post(
             "/v1/activities",
-            new
-            {
+            ExampleItems.Activity(
                 owner,
-                listed,
-                offering,
-                kind = "course",
-                title = "Malekurs",
-                format = "physical",
-                location = new { kind = "house", centre },
-                starts = "2099-03-03T12:00",
-                ends = "2099-03-03T14:00",
-                pools = new { physical = new { } },
-            }
+                "2099-03-03T12:00",
+                "2099-03-03T14:00",
+                "Malekurs",
+                location: new { kind = "house", centre },
+                offering: offering,
+                listed: listed
+            )
         );
         var path = $"/v1/activities/{created.IsStatus(201).Text("id")}";
-        (await gateway.Operator.Post($"{path}/confirm", null, anyVersion)).IsStatus(200);
-        (await gateway.Operator.Post($"{path}/open", null, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Post($"{path}/confirm", null, IfMatch.Any)).IsStatus(200);
+        (await gateway.Operator.Post($"{path}/open", null, IfMatch.Any)).IsStatus(200);
         using var ola = await gateway.SignUp(path, "Ola Hansen", "912 34 567");
-        return ola.Link();
+        return ola.Path;
     }
 }

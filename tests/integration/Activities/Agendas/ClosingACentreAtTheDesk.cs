@@ -58,9 +58,9 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
             var course = (await gateway.Public.Get($"/v1/agenda?from=2099-03-05&to=2099-03-05&centre={centre}"))
                 .Items.Single()
                 .GetProperty("activity");
-            (await gateway.Operator.Post($"/v1/activities/{course}/open", new { }, ("If-Match", "*"))).IsStatus(200);
+            (await gateway.Operator.Post($"/v1/activities/{course}/open", new { }, IfMatch.Any)).IsStatus(200);
             await person.Open($"/pamelding/{course}");
-            Assert.Contains("Ring før du kommer. Senteret er stengt. Oppussing", person.Text, StringComparison.Ordinal);
+            person.Shows("Ring før du kommer. Senteret er stengt. Oppussing");
         }
     }
 
@@ -98,15 +98,7 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
                         access = "walk-in",
                         town,
                         publish = true,
-                        texts = new[]
-                        {
-                            new
-                            {
-                                language = "nb",
-                                title,
-                                body = "",
-                            },
-                        },
+                        texts = ExampleItems.InBokmal(title, ""),
                         times = new[]
                         {
                             new
@@ -124,22 +116,19 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
         var course = (
             await gateway.Operator.Post(
                 "/v1/activities",
-                new
-                {
-                    owner = centre,
-                    kind = "course",
-                    title = "Malekurs",
-                    format = "physical",
-                    place = "Storstua",
-                    starts = "2099-03-05T17:00",
-                    ends = "2099-03-05T19:00",
-                    pools = new { physical = new { capacity = 8 } },
-                }
+                ExampleItems.Activity(
+                    centre,
+                    "2099-03-05T17:00",
+                    "2099-03-05T19:00",
+                    "Malekurs",
+                    seats: 8,
+                    place: "Storstua"
+                )
             )
         ).IsStatus(201);
-        (
-            await gateway.Operator.Post($"/v1/activities/{course.Text("id")}/confirm", new { }, ("If-Match", "*"))
-        ).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/activities/{course.Text("id")}/confirm", new { }, IfMatch.Any)).IsStatus(
+            200
+        );
 
         var person = await Visitor.For(gateway, centre);
         await person.Open($"/desk/{centre}/apningstider");

@@ -28,7 +28,7 @@ public class LendingAHouse(RunningGateway gateway)
                     : await Activity(on, owner, centre, listed: true);
                 using var staff = await Visitor.For(on, owner);
                 using var host = await Visitor.For(on, centre);
-                Assert.Contains("Andre inviterer folk til huset deres", host.Text, StringComparison.Ordinal);
+                host.Shows("Andre inviterer folk til huset deres");
 
                 foreach (var (button, isDeclined) in new[] { ("Vi sier nei", true), ("Vi sier ja likevel", false) })
                 {
@@ -80,7 +80,7 @@ public class LendingAHouse(RunningGateway gateway)
         ];
         Assert.All(seen, it => Assert.DoesNotMatch($"{id}|Kveldskaf", it));
         using var visitor = await gateway.Visit($"/pamelding/{id}");
-        Assert.Contains("Stedet er ikke avklart", visitor.Text, StringComparison.Ordinal);
+        visitor.Shows("Stedet er ikke avklart");
     }
 
     [Theory]
@@ -92,12 +92,12 @@ public class LendingAHouse(RunningGateway gateway)
         var id = await Activity(gateway, await gateway.Centre(), centre, listed: true);
         var change = new { to, reason = "Sykdom" };
 
-        (await gateway.Operator.Post($"/v1/activities/{id}/shape", change, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/activities/{id}/shape", change, IfMatch.Any)).IsStatus(200);
 
         using var host = await Visitor.For(gateway, centre);
-        Assert.Contains(notice, host.Text, StringComparison.Ordinal);
+        host.Shows(notice);
         await host.Press("Greit");
-        Assert.DoesNotContain(Title, host.Text, StringComparison.Ordinal);
+        host.ShowsNo(Title);
     }
 
     [Fact]
@@ -106,14 +106,14 @@ public class LendingAHouse(RunningGateway gateway)
         var centre = await gateway.Centre();
         var id = await Activity(gateway, await gateway.Centre(), centre, listed: false);
         using var host = await Visitor.For(gateway, centre, "leader");
-        Assert.Contains("3. mars 2099 kl. 12–14", host.Text, StringComparison.Ordinal);
+        host.Shows("3. mars 2099 kl. 12–14");
         var move = new
         {
             to = "physical",
             starts = "2099-03-08T19:00",
             reason = $"{Title} flytter",
         };
-        (await gateway.Operator.Post($"/v1/activities/{id}/shape", move, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/activities/{id}/shape", move, IfMatch.Any)).IsStatus(200);
 
         await host.Press("Det er i orden");
 
@@ -126,7 +126,7 @@ public class LendingAHouse(RunningGateway gateway)
 
         Assert.DoesNotMatch($"{id}|Kveldskaf", host.Page.DocumentElement.OuterHtml);
         await host.Press("Det er i orden");
-        Assert.Contains("Dere har svart ja", host.Text, StringComparison.Ordinal);
+        host.Shows("Dere har svart ja");
     }
 
     [Theory, InlineData("aktiviteter"), InlineData("tilbud")]
@@ -149,7 +149,7 @@ public class LendingAHouse(RunningGateway gateway)
         };
         await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, ("If-None-Match", "*"));
         await host.Open($"/desk/{centre}/apningstider/stengt/{date}/{date}");
-        Assert.Contains(Title, host.Text, StringComparison.Ordinal);
+        host.Shows(Title);
         using var staff = await Visitor.For(gateway, owner);
         await staff.Open($"/desk/{owner}/{section}/{id}");
 
@@ -159,7 +159,7 @@ public class LendingAHouse(RunningGateway gateway)
         Assert.Equal("on", await State());
 
         await host.Open($"/desk/{centre}");
-        Assert.Contains("Går selv om dere har stengt", host.Text, StringComparison.Ordinal);
+        host.Shows("Går selv om dere har stengt");
         await host.Press("Vi sier nei");
         Assert.Equal("ring-first", await State());
 
@@ -178,9 +178,9 @@ public class LendingAHouse(RunningGateway gateway)
         using var host = await Visitor.For(gateway, centre);
         await host.Press("Det er i orden");
 
-        (await gateway.Operator.Patch(path, new { price = "Gratis" }, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Patch(path, new { price = "Gratis" }, IfMatch.Any)).IsStatus(200);
         await host.Open($"/desk/{centre}");
-        Assert.DoesNotContain(Title, host.Text, StringComparison.Ordinal);
+        host.ShowsNo(Title);
 
         var times = new[]
         {
@@ -191,16 +191,16 @@ public class LendingAHouse(RunningGateway gateway)
                 ends = "23:00",
             },
         };
-        await Hears(gateway.Operator.Patch(path, new { times }, ("If-Match", "*")), "Søndager 21–23", "Det er i orden");
-        await Hears(gateway.Operator.Post($"{path}/pause", null, ("If-Match", "*")), "inntil videre", "Greit");
-        await Hears(gateway.Operator.Post($"{path}/publish", null, ("If-Match", "*")), "Nå gjelder", "Det er i orden");
-        await Hears(gateway.Operator.Post($"{path}/end", null, ("If-Match", "*")), "ikke lenger være hos", "Greit");
+        await Hears(gateway.Operator.Patch(path, new { times }, IfMatch.Any), "Søndager 21–23", "Det er i orden");
+        await Hears(gateway.Operator.Post($"{path}/pause", null, IfMatch.Any), "inntil videre", "Greit");
+        await Hears(gateway.Operator.Post($"{path}/publish", null, IfMatch.Any), "Nå gjelder", "Det er i orden");
+        await Hears(gateway.Operator.Post($"{path}/end", null, IfMatch.Any), "ikke lenger være hos", "Greit");
 
         async Task Hears(Task<Reply> change, string text, string answer)
         {
             (await change).IsStatus(200);
             await host.Open($"/desk/{centre}");
-            Assert.Contains(text, host.Text, StringComparison.Ordinal);
+            host.Shows(text);
             await host.Press(answer);
         }
     }
@@ -210,14 +210,14 @@ public class LendingAHouse(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var path = $"/v1/offerings/{await Offering(gateway, await gateway.Centre(), centre)}";
-        (await gateway.Operator.Post($"{path}/pause", null, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"{path}/pause", null, IfMatch.Any)).IsStatus(200);
         using var host = await Visitor.For(gateway, centre);
         await host.Press("Greit");
 
-        (await gateway.Operator.Post($"{path}/end", null, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"{path}/end", null, IfMatch.Any)).IsStatus(200);
 
         await host.Open($"/desk/{centre}");
-        Assert.Contains("ikke lenger være hos", host.Text, StringComparison.Ordinal);
+        host.Shows("ikke lenger være hos");
     }
 
     [Fact]
@@ -228,7 +228,7 @@ public class LendingAHouse(RunningGateway gateway)
 
         using var host = await Visitor.For(gateway, centre);
 
-        Assert.DoesNotContain(Title, host.Text, StringComparison.Ordinal);
+        host.ShowsNo(Title);
     }
 
     [Fact]
@@ -255,21 +255,18 @@ public class LendingAHouse(RunningGateway gateway)
     {
         var created = await on.Operator.Post(
             "/v1/activities",
-            new
-            {
+            ExampleItems.Activity(
                 owner,
-                listed,
-                kind = "gathering",
-                title = Title,
-                format = "physical",
-                location = new { kind = "house", centre },
-                starts = $"{day}T12:00",
-                ends = $"{day}T14:00",
-                pools = new { physical = new { } },
-            }
+                $"{day}T12:00",
+                $"{day}T14:00",
+                Title,
+                kind: "gathering",
+                location: new { kind = "house", centre },
+                listed: listed
+            )
         );
         var id = created.IsStatus(201).Text("id");
-        (await on.Operator.Post($"/v1/activities/{id}/confirm", null, ("If-Match", "*"))).IsStatus(200);
+        (await on.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
         return id;
     }
 
@@ -291,7 +288,7 @@ public class LendingAHouse(RunningGateway gateway)
                 town = "Vadsø",
                 publish = true,
                 location = new { kind = "house", centre },
-                texts = RestartedServer.InBokmal(Title, "Velkommen."),
+                texts = ExampleItems.InBokmal(Title, "Velkommen."),
                 times = RestartedServer.Daily,
             }
         );

@@ -113,11 +113,11 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
         var times = Enumerable
             .Range(0, random.Next(1, 3))
             .Select(_ => One(clocks))
-            .Select(it => new
+            .Select(hours => new
             {
                 days = weekdays.Where(_ => random.Next(3) == 0).Append(One(weekdays[..5])).Distinct(),
-                starts = it.Starts,
-                ends = it.Ends,
+                starts = hours.Starts,
+                ends = hours.Ends,
                 every = rhythm == 0 ? 2 : 1,
                 ofMonth = rhythm == 1 ? One(["first", "second", "last"]) : null,
             });
@@ -133,15 +133,7 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
                     address = place.Address,
                     publish = true,
                     holidays = One(["open", "closed", "closed"]),
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = gateway.Name("Tilbud"),
-                            body = "",
-                        },
-                    },
+                    texts = ExampleItems.InBokmal(gateway.Name("Tilbud"), ""),
                     times,
                     from = rhythm is 0 or 2 ? Text(monday.AddDays(random.Next(-20, 5))) : null,
                     until = rhythm == 2 ? Text(monday.AddDays(20)) : null,
@@ -180,10 +172,10 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
         var programme = Enumerable
             .Range(0, shape == 1 ? 3 : 0)
             .Select(it => Text(day.AddDays(7 * it)))
-            .Select(it => new
+            .Select(date => new
             {
-                starts = $"{it}T17:00",
-                ends = $"{it}T19:00",
+                starts = $"{date}T17:00",
+                ends = $"{date}T19:00",
                 title = "Samling",
             });
         var planned = (
@@ -206,14 +198,14 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
             )
         ).IsStatus(201);
         var there = $"/v1/activities/{planned.Text("id")}";
-        (await gateway.Operator.Post($"{there}/confirm", new { }, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"{there}/confirm", new { }, IfMatch.Any)).IsStatus(200);
         if (random.Next(4) == 0)
         {
             (
                 await gateway.Operator.Post(
                     $"{there}/shape",
                     new { to = One(["cancelled", "postponed"]), reason = "For få" },
-                    ("If-Match", "*")
+                    IfMatch.Any
                 )
             ).IsStatus(200);
         }

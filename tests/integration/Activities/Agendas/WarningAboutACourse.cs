@@ -10,7 +10,6 @@ namespace NetworkBackend.Tests.Agendas;
 [Trait("Size", "rest")]
 public class WarningAboutACourse(RunningGateway gateway)
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
     private static readonly string[] thursdays = ["2099-03-05", "2099-03-12", "2099-03-19"];
 
     private readonly AgendaOutputs outputs = new(gateway);
@@ -50,7 +49,7 @@ public class WarningAboutACourse(RunningGateway gateway)
     {
         await Publish();
 
-        (await gateway.Operator.Post($"{Course}/shape", new { to, reason = "Sykdom" }, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Post($"{Course}/shape", new { to, reason = "Sykdom" }, IfMatch.Any)).IsStatus(200);
 
         await AssertOnSite(warning);
         Assert.Equal(thursdays.Select(it => $"{it} cancelled {cause}"), await WarningsInSearchApi());
@@ -70,7 +69,7 @@ public class WarningAboutACourse(RunningGateway gateway)
                 days,
             };
 
-            (await gateway.Operator.Post($"{Course}/shape", move, anyVersion)).IsStatus(200);
+            (await gateway.Operator.Post($"{Course}/shape", move, IfMatch.Any)).IsStatus(200);
 
             await UntilAnnounced($"17.00–19.00; {day}. mars 2099 kl. 18.00–20.00; 19. mars");
         }
@@ -82,17 +81,17 @@ public class WarningAboutACourse(RunningGateway gateway)
         await Publish();
         var programme = ProgrammeOn([thursdays[0], "2099-03-11", thursdays[2]]);
 
-        (await gateway.Operator.Patch(Course, new { programme }, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Patch(Course, new { programme }, IfMatch.Any)).IsStatus(200);
 
         await UntilAnnounced("; 11. mars 2099");
     }
 
     private static object[] ProgrammeOn(string[] days) =>
         [
-            .. days.Select(it => new
+            .. days.Select(day => new
             {
-                starts = $"{it}T17:00",
-                ends = $"{it}T19:00",
+                starts = $"{day}T17:00",
+                ends = $"{day}T19:00",
                 title = "Kveld",
             }),
         ];
@@ -140,21 +139,17 @@ public class WarningAboutACourse(RunningGateway gateway)
         centre = await gateway.Centre();
         var proposed = await gateway.Operator.Post(
             "/v1/activities",
-            new
-            {
-                owner = centre,
-                kind = "course",
+            ExampleItems.Activity(
+                centre,
+                $"{thursdays[0]}T17:00",
+                $"{thursdays[^1]}T19:00",
                 title,
-                format = "physical",
-                location = new { kind = "house", centre },
-                starts = $"{thursdays[0]}T17:00",
-                ends = $"{thursdays[^1]}T19:00",
-                pools = new { physical = new { } },
-                programme = ProgrammeOn(thursdays),
-            }
+                location: new { kind = "house", centre },
+                programme: ProgrammeOn(thursdays)
+            )
         );
         id = proposed.IsStatus(201).Text("id");
-        (await gateway.Operator.Post($"{Course}/confirm", new { }, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Post($"{Course}/confirm", new { }, IfMatch.Any)).IsStatus(200);
         await UntilAnnounced("Tid:");
     }
 

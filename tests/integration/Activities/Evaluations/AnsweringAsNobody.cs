@@ -204,7 +204,7 @@ public class AnsweringAsNobody
         ];
 
     private static Command Of(int person, string command) =>
-        new(new(new PersonId($"per-{person:d12}"), Bikuben, Role.Reader, [], null), command, "");
+        new(TestCaller.Reader(Bikuben, new PersonId($"per-{person:d12}")), command, "");
 
     /// <summary>A conference that was held with so many, who are asked.</summary>
     private static async Task<IEvaluationGrain> Asked(SiloHost silo, SetClock clock, int seats)

@@ -88,15 +88,7 @@ public class ImportingAList(RunningGateway gateway)
                 access = "walk-in",
                 town = "Hamar",
                 address,
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Kafé",
-                        body = "Kom innom.",
-                    },
-                },
+                texts = ExampleItems.InBokmal("Kafé", "Kom innom."),
             };
         var key = ("Idempotency-Key", gateway.Name("key"));
         var id = (await editor.Post(Checked, At("Torget 1"), key)).IsStatus(201).Text("id");
@@ -104,7 +96,7 @@ public class ImportingAList(RunningGateway gateway)
         Assert.Equal(id, (await editor.Post(Checked, At("Torget 1"), key)).IsStatus(201).Text("id"));
         (await editor.Post(Checked, At("Torget 1 B"))).IsProblem(409, Duplicate);
         (await stranger.Post(Checked, At("Torget 1"))).IsProblem(403, "offering.not_editor");
-        (await editor.Post($"/v1/offerings/{id}/end", null, ("If-Match", "*"))).IsStatus(200);
+        (await editor.Post($"/v1/offerings/{id}/end", null, IfMatch.Any)).IsStatus(200);
         (await editor.Post(Checked, At("Torget 1"))).IsStatus(201);
         (await editor.Post("/v1/offerings", At("Torget 1"))).IsStatus(201);
     }

@@ -73,7 +73,7 @@ public class KnowingTheWeek
             var (grains, offering) = (silo.Grains, silo.Grains.Offering(new("off-aaaaaaaa")));
             Assert.True((await offering.Create(Next(), new("kbt"), group, publish: false, none)).Succeeded);
             Assert.Empty(await grains.OfferingQueries.List(Caller.Public, new("kbt"), null, 10, none));
-            Caller editor = new(new("per-aaaaaaaa"), new("kbt"), Role.Editor, [], null);
+            var editor = TestCaller.Editor(new("kbt"), new("per-aaaaaaaa"));
             Assert.Equal(
                 "Kari møter deg i døra.",
                 Assert.Single(await grains.OfferingQueries.List(editor, new("kbt"), null, 10, none)).Facts.FirstTime
@@ -142,7 +142,7 @@ public class KnowingTheWeek
         var (grains, offering) = (silo.Grains, silo.Grains.Offering(new("off-aaaaaaaa")));
         var networks = await grains.NetworkQueries.List(null, 50, none);
         var (network, member, stranger) = await Members(networks);
-        var byStranger = Next() with { By = new(null, stranger, Role.Editor, [], null) };
+        var byStranger = Next() with { By = TestCaller.Editor(stranger) };
         Assert.Equal(
             "offering.not_a_member",
             (await offering.Create(byStranger, stranger, group with { MembersOf = [network] }, publish: true, none))
@@ -162,7 +162,7 @@ public class KnowingTheWeek
 
         async Task<bool> Sees(OrganisationId by)
         {
-            Caller reader = new(new("per-aaaaaaaa"), by, Role.Reader, [], null);
+            var reader = TestCaller.Reader(by, new("per-aaaaaaaa"));
             var isListed = (await grains.OfferingQueries.List(reader, null, null, 1000, none)).Any(it =>
                 it.Id.Value == "off-aaaaaaaa"
             );

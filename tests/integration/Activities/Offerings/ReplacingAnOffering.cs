@@ -8,8 +8,6 @@ namespace NetworkBackend.Tests.Offerings;
 [Collection("gateway")]
 public class ReplacingAnOffering(RunningGateway gateway)
 {
-    private static readonly (string, string) any = ("If-Match", "*");
-
     [Fact]
     public async Task takes_back_what_it_returned_but_no_other_state()
     {
@@ -26,7 +24,7 @@ public class ReplacingAnOffering(RunningGateway gateway)
             "$.state",
             Assert
                 .Single(
-                    (await gateway.Operator.Put(path, paused, any))
+                    (await gateway.Operator.Put(path, paused, IfMatch.Any))
                         .IsStatus(400)
                         .Json.GetProperty("errors")
                         .EnumerateObject()
@@ -45,7 +43,7 @@ public class ReplacingAnOffering(RunningGateway gateway)
         body["price"] = "20 kroner";
         Assert.Equal(
             exceptions,
-            JsonNode.Parse((await gateway.Operator.Put(path, body, any)).IsStatus(200).Body)![
+            JsonNode.Parse((await gateway.Operator.Put(path, body, IfMatch.Any)).IsStatus(200).Body)![
                 "exceptions"
             ]!.ToJsonString()
         );
@@ -53,7 +51,10 @@ public class ReplacingAnOffering(RunningGateway gateway)
         body["exceptions"] = new JsonArray();
         Assert.Equal(
             0,
-            (await gateway.Operator.Put(path, body, any)).IsStatus(200).Json.GetProperty("exceptions").GetArrayLength()
+            (await gateway.Operator.Put(path, body, IfMatch.Any))
+                .IsStatus(200)
+                .Json.GetProperty("exceptions")
+                .GetArrayLength()
         );
     }
 
@@ -66,7 +67,7 @@ public class ReplacingAnOffering(RunningGateway gateway)
 
         await kari.Press("Lagre", ("dag-0", "onsdag"));
 
-        Assert.Contains("er tatt ut", kari.Text, StringComparison.Ordinal);
+        kari.Shows("er tatt ut");
         var exceptions = (await gateway.Operator.Get(path)).Json.GetProperty("exceptions");
         Assert.Equal(
             (true, false),

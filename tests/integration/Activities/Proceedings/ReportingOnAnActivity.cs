@@ -187,7 +187,7 @@ public class ReportingOnAnActivity
     private static Command By(OrganisationId of, string command) => new(Editor(of), command, "");
 
     private static Command Of(int person, string command) =>
-        new(new(new PersonId($"per-{person:d12}"), Bikuben, Role.Reader, [], null), command, "");
+        new(TestCaller.Reader(Bikuben, new PersonId($"per-{person:d12}")), command, "");
 
     private static async Task<string> Text(SiloHost silo, Caller by, ActivityFileFormat format) =>
         Encoding.UTF8.GetString((await silo.Grains.Proceedings(id).Report(by, format, none)).Value!.Content.AsSpan());

@@ -50,7 +50,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
             visitor.Page.QuerySelector(".silos")!.TextContent,
             StringComparison.Ordinal
         );
-        Assert.Contains("SQLite 3.", visitor.Text, StringComparison.Ordinal);
+        visitor.Shows("SQLite 3.");
     }
 
     [Fact]
@@ -114,8 +114,8 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
         {
             using var visitor = await SignedInOperator.At(own);
             await visitor.Open("/drift");
-            Assert.Contains("Ingen kopi er gjenopprettet på prøve", visitor.Text, StringComparison.Ordinal);
-            Assert.Contains("Ingen slettinger venter", visitor.Text, StringComparison.Ordinal);
+            visitor.Shows("Ingen kopi er gjenopprettet på prøve");
+            visitor.Shows("Ingen slettinger venter");
 
             var database = own.Services.GetRequiredService<IDatabase>();
             DateTimeOffset tried = new(2026, 10, 14, 10, 0, 0, TimeSpan.Zero);
@@ -129,7 +129,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
             Assert.True(status.GetProperty("erasures").GetProperty("overdue").GetBoolean());
             await visitor.Open("/drift");
             Assert.Matches(@"14\.\soktober", visitor.Text);
-            Assert.Contains("kan fortsatt ligge i databasefilene", visitor.Text, StringComparison.Ordinal);
+            visitor.Shows("kan fortsatt ligge i databasefilene");
         });
 
     [Fact]
@@ -152,7 +152,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
         Assert.Equal("no", (await Part("mail")).GetProperty("reason").GetString());
         using var visitor = await SignedInOperator.At(gateway);
         await visitor.Open("/drift");
-        Assert.Contains("E-postserveren har ikke tatt imot noe siden", visitor.Text, StringComparison.Ordinal);
+        visitor.Shows("E-postserveren har ikke tatt imot noe siden");
     }
 
     [Fact]
@@ -173,8 +173,8 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
 
             await visitor.Open("/drift");
             Assert.Equal(200, visitor.Status);
-            Assert.Contains("Databasen svarer ikke.", visitor.Text, StringComparison.Ordinal);
-            Assert.Contains("I drift", visitor.Text, StringComparison.Ordinal);
+            visitor.Shows("Databasen svarer ikke.");
+            visitor.Shows("I drift");
 
             using var ofStranger = await gateway.Public.Http.GetAsync("/drift");
             Assert.Equal(503, (int)ofStranger.StatusCode);
@@ -190,7 +190,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     {
         using var visitor = await SignedInOperator.At(gateway);
         await visitor.Open("/drift");
-        Assert.DoesNotContain("Orleans", visitor.Text, StringComparison.Ordinal);
+        visitor.ShowsNo("Orleans");
         await visitor.Open("/drift/orleans/index.html");
         Assert.Equal(404, visitor.Status);
         Assert.DoesNotContain(

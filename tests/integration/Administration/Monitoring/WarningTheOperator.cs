@@ -11,14 +11,14 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
     public async Task of_backups_ends_with_a_recent_one_or_a_declaration()
     {
         using var visitor = await SignedInOperator.At(gateway);
-        Assert.Contains("Ta den første sikkerhetskopien", visitor.Text, StringComparison.Ordinal);
+        visitor.Shows("Ta den første sikkerhetskopien");
         Assert.Equal("missing", await StateOf("backup"));
 
         await visitor.Press("Vi tar kopier på en annen måte");
         Assert.Equal("elsewhere", await StateOf("backup"));
-        Assert.DoesNotContain("Uten sikkerhetskopi", visitor.Text, StringComparison.Ordinal);
+        visitor.ShowsNo("Uten sikkerhetskopi");
         await visitor.Press("Si fra når kopier mangler");
-        Assert.Contains("Uten sikkerhetskopi", visitor.Text, StringComparison.Ordinal);
+        visitor.Shows("Uten sikkerhetskopi");
 
         foreach (var (days, state) in new[] { (-3, "old"), (365, "old"), (-1, "recent") })
         {
@@ -33,7 +33,7 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
         gateway.Services.GetRequiredService<MaintenanceMetrics>().NoteFullDisk();
 
         using var visitor = await SignedInOperator.At(gateway);
-        Assert.Contains("Disken er full", visitor.Text, StringComparison.Ordinal);
+        visitor.Shows("Disken er full");
         Assert.Equal("full", await StateOf("disk"));
         await Waiting.Until(async () => (await gateway.Public.Get("/health/ready")).Status == 200);
     }
@@ -46,7 +46,7 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
         using var visitor = await SignedInOperator.At(gateway);
         var status = (await gateway.Operator.Get("/v1/status")).Json;
 
-        Assert.Contains("Disken mangler 3 MB til de neste sikkerhetskopiene", visitor.Text, StringComparison.Ordinal);
+        visitor.Shows("Disken mangler 3 MB til de neste sikkerhetskopiene");
         Assert.Equal(2_500_000, status.GetProperty("backup").GetProperty("shortfallBytes").GetInt64());
         Assert.NotEqual("sufficient", await StateOf("disk"));
     }

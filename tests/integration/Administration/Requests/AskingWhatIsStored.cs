@@ -22,20 +22,20 @@ public class AskingWhatIsStored(RunningGateway gateway)
         await leader.Follow("Innsyn og sletting");
 
         await leader.Press("Søk", ("sok", $"{last.ToUpperInvariant()} {first[..5]}"));
-        Assert.Contains("2 påmeldinger", leader.Text, StringComparison.Ordinal);
+        leader.Shows("2 påmeldinger");
         await leader.Press("Vis alt");
 
         Assert.All(
             new[] { $"{first} {last}", "quokka@example.org", "Rullestol og allergi", "Mat: Glutenfritt", "Har plass" },
-            it => Assert.Contains(it, leader.Text, StringComparison.Ordinal)
+            it => leader.Shows(it)
         );
         Assert.Equal(["registrant"], await Traces(last));
 
         await leader.Press("Slett alt for godt");
-        Assert.Contains("Slettet", leader.Text, StringComparison.Ordinal);
+        leader.Shows("Slettet");
         Assert.Empty(await Traces(last, "quokka@example.org"));
         await leader.Press("Søk", ("sok", last));
-        Assert.Contains("Vi fant ingen", leader.Text, StringComparison.Ordinal);
+        leader.Shows("Vi fant ingen");
     }
 
     [Fact]
@@ -73,8 +73,8 @@ public class AskingWhatIsStored(RunningGateway gateway)
         using var other = await Visitor.For(gateway, await gateway.Centre(), "leader");
         await other.Follow("Innsyn og sletting");
         await other.Press("Søk", ("sok", name));
-        Assert.Contains("Vi fant ingen", other.Text, StringComparison.Ordinal);
-        Assert.Contains("må personen spørre der", other.Text, StringComparison.Ordinal);
+        other.Shows("Vi fant ingen");
+        other.Shows("må personen spørre der");
 
         var here = other.Address;
         foreach (var page in new[] { "alt", "slett" })
@@ -85,7 +85,7 @@ public class AskingWhatIsStored(RunningGateway gateway)
                     Content = new FormUrlEncodedContent([new("hvem", $"{activity}/{registration}")]),
                 }
             );
-            Assert.DoesNotContain(name, other.Text, StringComparison.Ordinal);
+            other.ShowsNo(name);
         }
 
         Assert.Equal(["registrant"], await Traces(name));
@@ -121,11 +121,11 @@ public class AskingWhatIsStored(RunningGateway gateway)
         await visitor.Open("/drift/innsyn");
 
         await visitor.Press("Søk", ("sok", name));
-        Assert.Contains("Vi fant ingen", visitor.Text, StringComparison.Ordinal);
+        visitor.Shows("Vi fant ingen");
         await visitor.Press("Søk", ("sok", $"quokkasen {name}"));
-        Assert.Contains("+47 987 65 432", visitor.Text, StringComparison.Ordinal);
+        visitor.Shows("+47 987 65 432");
         await visitor.Press("Søk", ("sok", "0047 98765432"));
-        Assert.Contains(name, visitor.Text, StringComparison.Ordinal);
+        visitor.Shows(name);
 
         await visitor.Press("Søk", ("sok", $"{colleague.ToUpperInvariant()}@Example.org"));
         await visitor.Press("Vis alt");
@@ -151,7 +151,7 @@ public class AskingWhatIsStored(RunningGateway gateway)
         await leader.Follow("Innsyn og sletting");
         await leader.Press("Søk", ("sok", name));
         await leader.Press("Vis alt");
-        Assert.Contains(address, leader.Text, StringComparison.Ordinal);
+        leader.Shows(address);
 
         await leader.Follow("Kolleger");
         leader
@@ -180,7 +180,7 @@ public class AskingWhatIsStored(RunningGateway gateway)
         await leader.Press("Søk", ("sok", "kari"));
         await leader.Press("Vis alt");
         await leader.Press("Slett alt for godt");
-        Assert.Contains("må ha en leder", leader.Text, StringComparison.Ordinal);
+        leader.Shows("må ha en leder");
     }
 
     /// <summary>Signs somebody up for a new activity of a centre.</summary>
@@ -194,24 +194,12 @@ public class AskingWhatIsStored(RunningGateway gateway)
         var editor = await gateway.KeyFor(centre, "editor");
         var tomorrow = TestClock.Now.AddDays(1);
         var activity = (
-            await editor.Post(
-                "/v1/activities",
-                new
-                {
-                    owner = centre,
-                    kind = "course",
-                    title = "Kurs",
-                    format = "physical",
-                    starts = tomorrow,
-                    ends = tomorrow.AddHours(1),
-                    pools = new { physical = new { capacity = 5 } },
-                }
-            )
-        ).IsStatus(201).Text("id");
-        (await editor.Post($"/v1/activities/{activity}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(
-            200
-        );
-        (await editor.Post($"/v1/activities/{activity}/open", null, ("If-Match", "*"))).IsStatus(200);
+            await editor.Post("/v1/activities", ExampleItems.Activity(centre, tomorrow, tomorrow.AddHours(1), seats: 5))
+        )
+            .IsStatus(201)
+            .Text("id");
+        (await editor.Post($"/v1/activities/{activity}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
+        (await editor.Post($"/v1/activities/{activity}/open", null, IfMatch.Any)).IsStatus(200);
         object details = contact.Contains('@', StringComparison.Ordinal)
             ? new
             {

@@ -46,7 +46,7 @@ internal static class ErasedStory
         Done(await grains.Person(Colleague).Register(new(Caller.System, "person", "p"), colleague, default));
         Done(await grains.Person(Colleague).Grant(new(Caller.System, "grant", ""), Sagatun, Role.Editor, default));
 
-        Caller writer = new(Colleague, Sagatun, Role.Editor, [], null);
+        var writer = TestCaller.Editor(Sagatun, Colleague);
         UnsavedText typed = new(
             new("/form", "1"),
             "/desk/sagatun",

@@ -20,7 +20,7 @@ public class ForgettingFormerColleagues
         await Register(silo, "per-gone0000", "Tidligere", isColleague: true);
         await Register(silo, "per-stay0000", "Trofast", isColleague: true);
         await Register(silo, "per-guest000", "Ventende", isColleague: false);
-        Caller colleague = new(new PersonId("per-gone0000"), Sagatun, Role.Editor, [], null);
+        var colleague = TestCaller.Editor(Sagatun, new PersonId("per-gone0000"));
         Assert.True(
             (
                 await silo.Grains.Attention.ChooseMail(

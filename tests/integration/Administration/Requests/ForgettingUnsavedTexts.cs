@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Requests;
 
 public class ForgettingUnsavedTexts
 {
-    private static readonly Caller kari = new(new("per-typist0000"), Sagatun, Role.Editor, [], null);
+    private static readonly Caller kari = TestCaller.Editor(Sagatun, new("per-typist0000"));
 
     [Theory, OnDatabases]
     public async Task happens_within_a_month(DatabaseKind kind)

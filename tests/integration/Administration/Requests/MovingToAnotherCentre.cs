@@ -87,7 +87,7 @@ public class MovingToAnotherCentre
             )
         );
 
-    private static Caller At(OrganisationId centre) => new(eva, centre, Role.Editor, [], null);
+    private static Caller At(OrganisationId centre) => TestCaller.Editor(centre, eva);
 
     private static Command ByOperator(string id) => new(Caller.System, id, "");
 }

@@ -240,7 +240,7 @@ public class RestoringErasedTexts
 
     private static (string Title, string Text) Text(SectionView section) => (section.Section.Title, section.Text);
 
-    private static Command By(string what) => new(new(null, Sagatun, Role.Leader, [], null), $"texts-{what}", what);
+    private static Command By(string what) => new(TestCaller.Leader(Sagatun), $"texts-{what}", what);
 
     private static T Done<T>(Outcome<T> outcome) =>
         outcome.Succeeded ? outcome.Value : throw new InvalidOperationException(outcome.Refusal.Code);

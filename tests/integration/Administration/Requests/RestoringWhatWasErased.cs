@@ -81,7 +81,7 @@ public class RestoringWhatWasErased
         await using (var silo = await SiloHost.Start(database))
         {
             registration = await Write(silo.Grains);
-            Caller colleague = new(Colleague, Sagatun, Role.Editor, [], null);
+            var colleague = TestCaller.Editor(Sagatun, Colleague);
             Assert.True(
                 (await silo.Grains.Activity(Course).Register(new(colleague, "wait", ""), Come(), default)).Succeeded
             );

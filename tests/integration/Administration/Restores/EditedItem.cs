@@ -1,3 +1,5 @@
+using NetworkBackend.Tests.Gateway.Running;
+
 namespace NetworkBackend.Tests.Restores;
 
 /// <summary>The title and text of an offering or a page, which are edited at random, and what a restore should leave of them.</summary>
@@ -19,7 +21,7 @@ internal sealed class EditedItem(RestartedServer server, string address)
             current[field] = $"Hei, {current[field].ToLowerInvariant()}";
         }
 
-        await server.Do("PATCH", address, new { texts = RestartedServer.InBokmal(current[0], current[1]) });
+        await server.Do("PATCH", address, new { texts = ExampleItems.InBokmal(current[0], current[1]) });
     }
 
     public async Task IsRestored()

@@ -2,6 +2,7 @@ using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Restores;
@@ -23,7 +24,7 @@ public class EndingWhatNobodyNeeds
             {
                 owner,
                 picture,
-                texts = RestartedServer.InBokmal("Tur", "Et utkast."),
+                texts = ExampleItems.InBokmal("Tur", "Et utkast."),
             }
         );
         await server.Do("PUT", $"/v1/centres/{owner}/staff/{person}", new { role = "leader" });

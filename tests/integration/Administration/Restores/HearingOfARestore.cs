@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Monitoring;
 using NetworkBackend.Tests.Storage;
 using NetworkBackend.Tests.Webhooks;
@@ -27,7 +28,7 @@ public class HearingOfARestore
             new
             {
                 owner,
-                texts = RestartedServer.InBokmal("Tur", "Vi gikk."),
+                texts = ExampleItems.InBokmal("Tur", "Vi gikk."),
                 byline = "Kari",
             }
         );
@@ -65,23 +66,23 @@ public class HearingOfARestore
         string[] steps = ["Slettede tekster.*Tur", "Tømte felt.*Vaffeltreff.*pris", "Gamle e-postadresser.*Fagdag"];
         var list = operating.Text.ReplaceLineEndings(" ");
         Assert.All(steps, it => Assert.True(Regex.IsMatch(list, it), list));
-        Assert.DoesNotContain("Feilskrevet", operating.Text, StringComparison.Ordinal);
+        operating.ShowsNo("Feilskrevet");
 
         const string Emptied = "Uten tittel: det dere rettet; Vaffeltreff: pris; Tur: det dere rettet";
         using var reader = await Visitor.For(server.Gateway, owner, "reader");
         await reader.Follow(Emptied);
-        Assert.DoesNotContain("Feilskrevet", reader.Text, StringComparison.Ordinal);
+        reader.ShowsNo("Feilskrevet");
 
         using var editor = await Visitor.For(server.Gateway, owner);
         Assert.Matches(@"Tapt: 3.11.2026 kl. 9.\d\d – 3.11.2026 kl. 12.\d\d", editor.Text);
         await editor.Follow(Emptied);
-        Assert.Contains("Fagdag: Feilskrevet", editor.Text, StringComparison.Ordinal);
+        editor.Shows("Fagdag: Feilskrevet");
         await editor.Press("Vi har sjekket");
-        Assert.DoesNotContain("Tapt:", editor.Text, StringComparison.Ordinal);
-        Assert.Contains("Vaffeltreff: pris", editor.Text, StringComparison.Ordinal);
+        editor.ShowsNo("Tapt:");
+        editor.Shows("Vaffeltreff: pris");
 
         await reader.Open($"/pamelding/{tomorrow.Split('/')[^1]}/{new string('a', 40)}");
-        Assert.Contains("meld deg på en gang til", reader.Text, StringComparison.Ordinal);
+        reader.Shows("meld deg på en gang til");
 
         // One centre has answered, and the other one lets the week pass.
         server.Clock.Jump(TimeSpan.FromDays(1));

@@ -22,7 +22,7 @@ internal sealed class LostPosts(RestartedServer server, string owner)
             await server.Do("POST", $"/v1/updates/{id}/withdraw", new { reason = "Hun angrer" });
         }
 
-        var correction = new { texts = RestartedServer.InBokmal("Tur", "Noen forteller."), eraseEarlier = true };
+        var correction = new { texts = ExampleItems.InBokmal("Tur", "Noen forteller."), eraseEarlier = true };
         await server.Do("PATCH", $"/v1/updates/{(await Mirror("erased")).Text("id")}", correction);
         await Mirror("deleted");
         await server.Do("DELETE", $"/v1/external-updates/{owner}/deleted");
@@ -52,7 +52,7 @@ internal sealed class LostPosts(RestartedServer server, string owner)
         server.Do(
             "PUT",
             $"/v1/external-updates/{owner}/{id}",
-            new { texts = RestartedServer.InBokmal("Tur", "Navngitt forteller.") }
+            new { texts = ExampleItems.InBokmal("Tur", "Navngitt forteller.") }
         );
 
     private Task<Reply> Upload(string list, string query) => server.Upload(list, $"owner={owner}&externalId=1&{query}");

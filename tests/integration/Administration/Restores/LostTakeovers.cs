@@ -23,7 +23,7 @@ internal sealed class LostTakeovers(RestartedServer server, string owner)
                 {
                     "deleted" => server.Do("DELETE", $"/v1/external-updates/{owner}/{id}"),
                     "withdrawn" => server.Do("POST", $"{update}/withdraw", new { reason = "Hun angrer" }),
-                    _ => server.Do("PATCH", update, new { texts = RestartedServer.InBokmal(id, "Vår tekst.") }),
+                    _ => server.Do("PATCH", update, new { texts = ExampleItems.InBokmal(id, "Vår tekst.") }),
                 }
             );
         }
@@ -48,7 +48,7 @@ internal sealed class LostTakeovers(RestartedServer server, string owner)
 
     private Task<Reply> Mirror(string id)
     {
-        var post = new { texts = RestartedServer.InBokmal(id, "Hele saken."), originalUrl = AddressOf(id) };
+        var post = new { texts = ExampleItems.InBokmal(id, "Hele saken."), originalUrl = AddressOf(id) };
         return server.Do("PUT", $"/v1/external-updates/{owner}/{id}", post);
     }
 

@@ -1,3 +1,4 @@
+using NetworkBackend.Tests.Gateway.Running;
 using static NetworkBackend.Tests.Restores.RestartedServer;
 
 namespace NetworkBackend.Tests.Restores;
@@ -64,26 +65,23 @@ internal sealed partial class RemovableThings
         );
         var programme = Enumerable
             .Range(20, 3)
-            .Select(it => new
+            .Select(day => new
             {
                 title = "Kveld",
-                starts = $"{Day(it)}T18:00",
-                ends = $"{Day(it)}T20:00",
+                starts = $"{Day(day)}T18:00",
+                ends = $"{Day(day)}T20:00",
             });
         var course = await server.Make(
             "/v1/activities",
-            new
-            {
+            ExampleItems.Activity(
                 owner,
-                kind = "seminar",
-                title = "Kurs",
-                format = "physical",
-                place = "Hamar",
-                programme,
-                starts = $"{Day(20)}T18:00",
-                ends = $"{Day(22)}T20:00",
-                pools = new { physical = new { capacity = 5 } },
-            }
+                $"{Day(20)}T18:00",
+                $"{Day(22)}T20:00",
+                kind: "seminar",
+                seats: 5,
+                place: "Hamar",
+                programme: programme
+            )
         );
         await server.Do("POST", $"{course}/confirm");
         await server.Do("POST", $"{course}/open");

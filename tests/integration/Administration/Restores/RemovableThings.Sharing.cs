@@ -1,11 +1,11 @@
-using static NetworkBackend.Tests.Restores.RestartedServer;
+using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Restores;
 
 /// <summary>What members, networks and other websites have a part in.</summary>
 internal sealed partial class RemovableThings
 {
-    private static readonly object[] story = InBokmal("Veien ut", "Kari forteller.");
+    private static readonly object[] story = ExampleItems.InBokmal("Veien ut", "Kari forteller.");
 
     private async Task<Removable[]> Members()
     {
@@ -123,7 +123,7 @@ internal sealed partial class RemovableThings
     {
         var deleted = $"/v1/external-updates/{owner}/1";
         var edited = $"/v1/external-updates/{owner}/2";
-        var post = new { texts = RestartedServer.InBokmal("Speilet", "Fra nettstedet.") };
+        var post = new { texts = ExampleItems.InBokmal("Speilet", "Fra nettstedet.") };
         await server.Do("PUT", deleted, post);
         var id = (await server.Do("PUT", edited, post)).Text("id");
         return
@@ -141,14 +141,7 @@ internal sealed partial class RemovableThings
     {
         var text = await server.Make(
             "/v1/consultations",
-            new
-            {
-                kind = "op-ed",
-                owner,
-                title = "Ettervern",
-                issuer = "Avisa",
-                deadline = "2099-03-01T12:00",
-            }
+            ExampleItems.Consultation(owner, "Ettervern", kind: "op-ed", issuer: "Avisa")
         );
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
         object[] sections = [new { title = "Frist", text = "Det haster." }];

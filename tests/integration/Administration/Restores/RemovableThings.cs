@@ -1,3 +1,4 @@
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Webhooks;
 using static NetworkBackend.Tests.Restores.RestartedServer;
 
@@ -109,7 +110,7 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
 
     private async Task<Removable[]> News()
     {
-        var texts = InBokmal("Veien ut", "Kari forteller.");
+        var texts = ExampleItems.InBokmal("Veien ut", "Kari forteller.");
         var withdrawn = await server.Make(
             "/v1/updates",
             new

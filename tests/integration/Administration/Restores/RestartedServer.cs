@@ -71,7 +71,7 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
         var reply = await Send();
         if (reply.Status == 428)
         {
-            reply = await Send(("If-Match", "*"));
+            reply = await Send(IfMatch.Any);
         }
 
         if (reply.Status == 412)
@@ -97,18 +97,16 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
     {
         var activity = await Make(
             "/v1/activities",
-            new
-            {
+            ExampleItems.Activity(
                 owner,
-                organisers,
-                kind = "seminar",
-                title = "Fagdag",
-                format = "physical",
-                place = "Hamar",
-                starts = $"{Day(days)}T14:00",
-                ends = $"{Day(days)}T16:00",
-                pools = new { physical = new { capacity = seats } },
-            }
+                $"{Day(days)}T14:00",
+                $"{Day(days)}T16:00",
+                "Fagdag",
+                kind: "seminar",
+                seats: seats,
+                place: "Hamar",
+                organisers: organisers
+            )
         );
         foreach (var step in organisers.Select(it => $"organisers/{it}/accept").Append("confirm").Append("open"))
         {
@@ -141,7 +139,7 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
                 town = "Hamar",
                 times = Daily,
                 price = "20 kroner",
-                texts = InBokmal("Vaffeltreff", "Vi har kaffe."),
+                texts = ExampleItems.InBokmal("Vaffeltreff", "Vi har kaffe."),
             }
         );
 
@@ -164,16 +162,6 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
             ends = "14:00",
         },
     ];
-
-    public static object[] InBokmal(string title, string body) =>
-        [
-            new
-            {
-                language = "nb",
-                title,
-                body,
-            },
-        ];
 
     /// <summary>Does what the clock has made due for an activity.</summary>
     public Task Wake(string activity) => Service<IGrainFactory>().Activity(new(activity.Split('/')[^1])).Act(default);

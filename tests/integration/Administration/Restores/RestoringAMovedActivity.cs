@@ -13,10 +13,10 @@ public class RestoringAMovedActivity
         var owner = await server.Gateway.Centre();
         var activity = await server.Activity(owner, days: 10);
         string[] days = [RestartedServer.Day(10), RestartedServer.Day(17)];
-        var programme = days.Select(it => new
+        var programme = days.Select(day => new
             {
-                starts = $"{it}T14:00",
-                ends = $"{it}T16:00",
+                starts = $"{day}T14:00",
+                ends = $"{day}T16:00",
                 title = "Økt",
             })
             .ToList();
@@ -62,7 +62,7 @@ public class RestoringAMovedActivity
         Assert.Empty(await server.Subjects("kari"));
         await AssertDoubt(true);
         using var staff = await Visitor.For(server.Gateway, owner);
-        Assert.Contains("Med en gang", staff.Text, StringComparison.Ordinal);
+        staff.Shows("Med en gang");
         await staff.Follow("Fagdag");
         foreach (var (place, aspects) in new[] { ("", "(tid"), ("Elverum", "(sted, om det blir noe av)") })
         {

@@ -1,3 +1,4 @@
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Storage;
 using Visitor = NetworkBackend.Tests.Desk.Visitor;
 
@@ -48,7 +49,7 @@ public class RestoringAnswersAboutAHouse
                     town = "Hamar",
                     location = new { kind = "house", centre = host },
                     times = RestartedServer.Daily,
-                    texts = RestartedServer.InBokmal("Vaffeltreff", "Vi har kaffe."),
+                    texts = ExampleItems.InBokmal("Vaffeltreff", "Vi har kaffe."),
                 }
             );
             var activity = await server.Activity(owner, days: 10);

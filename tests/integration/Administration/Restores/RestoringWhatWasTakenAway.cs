@@ -1,6 +1,7 @@
 using NetworkBackend.Callers;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Tests.Faults;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Storage;
 using NetworkBackend.Tests.Webhooks;
 
@@ -24,7 +25,7 @@ public class RestoringWhatWasTakenAway
             await server.Do(
                 "PUT",
                 $"/v1/pages/{owner}",
-                new { texts = RestartedServer.InBokmal("Vaffeltreff", "Vi har kaffe.") }
+                new { texts = ExampleItems.InBokmal("Vaffeltreff", "Vi har kaffe.") }
             );
             items.AddRange(new EditedItem(server, $"/v1/pages/{owner}"), new(server, await server.Offering(owner)));
         }

@@ -2,6 +2,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Members;
 using NetworkBackend.Tests.Storage;
+using static NetworkBackend.Tests.TestCaller;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -249,8 +250,5 @@ public class Amending
         return (await there.BeginSigning(Does(centres[0]), none)).Refusal?.Code;
     }
 
-    private static Caller Editor(OrganisationId of) => new(null, of, Role.Editor, [], null);
-
-    private static Command Does(OrganisationId of) =>
-        new(new(null, of, Role.Leader, [], null), Guid.NewGuid().ToString(), "");
+    private static Command Does(OrganisationId of) => new(Leader(of), Guid.NewGuid().ToString(), "");
 }

@@ -148,16 +148,7 @@ public class AnsweringTogether(RunningGateway gateway)
 
     private static async Task<string> Found(Client by, string owner)
     {
-        var found = await by.Post(
-            "/v1/consultations",
-            new
-            {
-                owner,
-                title = "NOU",
-                issuer = "Departementet",
-                deadline = "2099-03-01T12:00",
-            }
-        );
+        var found = await by.Post("/v1/consultations", ExampleItems.Consultation(owner));
         Assert.Equal(201, found.Status);
         var there = $"/v1/consultations/{found.Text("id")}";
         Assert.Equal(200, (await by.Post($"{there}/open", null)).Status);

@@ -3,6 +3,7 @@ using NetworkBackend.Consultations;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Tests.Storage;
+using static NetworkBackend.Tests.TestCaller;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -179,10 +180,7 @@ public class AtOnce
         return refused;
     }
 
-    private static Caller Editor(OrganisationId of) => new(null, of, Role.Editor, [], null);
-
-    private static Command Does(OrganisationId of) =>
-        new(new(null, of, Role.Leader, [], null), Guid.NewGuid().ToString(), "");
+    private static Command Does(OrganisationId of) => new(Leader(of), Guid.NewGuid().ToString(), "");
 
     private static Command ByOperator() => new(Caller.System, Guid.NewGuid().ToString(), "");
 }

@@ -153,14 +153,7 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
     {
         var registered = await lead.Post(
             "/v1/consultations",
-            new
-            {
-                owner = leadId,
-                kind,
-                title = "Ny lov",
-                issuer = "Departementet",
-                deadline = "2099-03-01T23:59",
-            }
+            ExampleItems.Consultation(leadId, "Ny lov", kind, deadline: "2099-03-01T23:59")
         );
         consultation = registered.IsStatus(201).Header("Location")!;
         var sections = new[] { new { title = "Svar", text }, new { title = "Til slutt", text = "Takk." } };

@@ -9,6 +9,7 @@ using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Storage;
+using static NetworkBackend.Tests.TestCaller;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -271,8 +272,6 @@ public class ManyCentresAtOnce
 
     private static GivenVerdict Signs(ResponseView read) =>
         new(Verdict.Sign, [], null, [.. read.Sections.Select(it => new ReadSection(it.Number, it.Hash))]);
-
-    private static Caller Leader(OrganisationId of) => new(null, of, Role.Leader, [], null);
 
     private static Command Does(Caller by) => new(by, Guid.NewGuid().ToString(), "");
 }

@@ -8,6 +8,7 @@ using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Storage;
+using static NetworkBackend.Tests.TestCaller;
 using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -198,10 +199,7 @@ public class RedactingAResponse
 
     private static (string Title, string Text) Text(SectionView section) => (section.Section.Title, section.Text);
 
-    private static Caller Reader(OrganisationId of) => new(null, of, Role.Reader, [], null);
-
-    private static Command Does(OrganisationId of) =>
-        new(new(null, of, Role.Leader, [], null), Guid.NewGuid().ToString(), "");
+    private static Command Does(OrganisationId of) => new(Leader(of), Guid.NewGuid().ToString(), "");
 
     private static T Done<T>(Outcome<T> outcome) =>
         outcome.Succeeded ? outcome.Value : throw new InvalidOperationException(outcome.Refusal.Code);

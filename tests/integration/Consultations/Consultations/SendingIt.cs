@@ -9,6 +9,7 @@ using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
+using static NetworkBackend.Tests.TestCaller;
 
 namespace NetworkBackend.Tests.Consultations;
 
@@ -382,8 +383,5 @@ public class SendingIt
         }
     }
 
-    private static Caller Editor(OrganisationId of) => new(null, of, Role.Editor, [], null);
-
-    private static Command Does(OrganisationId of) =>
-        new(new(null, of, Role.Leader, [], null), Guid.NewGuid().ToString(), "");
+    private static Command Does(OrganisationId of) => new(Leader(of), Guid.NewGuid().ToString(), "");
 }

@@ -38,13 +38,7 @@ public sealed class UpgradingWithReservations
     private static async Task SubmitWithOneReservationTakenBack(Client client, string[] centres)
     {
         var lead = centres[0];
-        var consultation = new
-        {
-            owner = lead,
-            title = "Ny lov",
-            issuer = "Departementet",
-            deadline = "2099-03-01T23:59",
-        };
+        var consultation = ExampleItems.Consultation(lead, "Ny lov", deadline: "2099-03-01T23:59");
         var response = $"{(await client.Post("/v1/consultations", consultation)).Header("Location")}/response";
         var sections = new[] { new { title = "Svar", text = "Vi støtter forslaget." } };
         (

@@ -3,6 +3,7 @@ using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Hearings;
 using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Hearings.Desk;
 
 namespace NetworkBackend.Tests.Hearings;
 

@@ -2,7 +2,7 @@ using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Hearings;
 using NetworkBackend.Shared.Journals;
-using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Hearings.Desk;
 using NetworkBackend.Tests.Monitoring;
 
 namespace NetworkBackend.Tests.Hearings;

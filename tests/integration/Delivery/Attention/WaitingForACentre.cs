@@ -29,22 +29,7 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
     public async Task lists_drafts_held_items_and_broken_sources_page_by_page()
     {
         var draft = (
-            await Editor.Post(
-                "/v1/updates",
-                new
-                {
-                    owner = Centre,
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Nytt tilbud",
-                            body = "Kommer snart.",
-                        },
-                    },
-                }
-            )
+            await Editor.Post("/v1/updates", ExampleItems.Update(Centre, "Nytt tilbud", body: "Kommer snart."))
         ).IsStatus(201);
         await Polled(await Registered(Feed(Item("1", "Kafé på torsdag", Story)), held: true));
         var broken = await Registered(null, "/broken");
@@ -79,17 +64,15 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
             (
                 await Gateway.Operator.Post(
                     "/v1/activities",
-                    new
-                    {
+                    ExampleItems.Activity(
                         owner,
-                        kind = "seminar",
-                        title,
-                        format = "physical",
                         starts,
-                        ends = starts.AddHours(2),
-                        organisers = new[] { Centre },
-                        pools = new { physical = new { capacity = 10 } },
-                    }
+                        starts.AddHours(2),
+                        title,
+                        kind: "seminar",
+                        seats: 10,
+                        organisers: [Centre]
+                    )
                 )
             ).IsStatus(201);
         }

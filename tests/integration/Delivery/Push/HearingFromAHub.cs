@@ -30,18 +30,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
         (
             await Gateway.Operator.Patch(
                 $"/v1/updates/{published.Text("id")}",
-                new
-                {
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Kafé på fredag",
-                            body = "Vi flytter den.",
-                        },
-                    },
-                },
+                new { texts = ExampleItems.InBokmal("Kafé på fredag", "Vi flytter den.") },
                 ("If-Match", published.Tag!)
             )
         ).IsStatus(200);
@@ -306,10 +295,10 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
         GivenFeeds.Rss(
             string.Concat(
                 titles.Select(
-                    (it, i) =>
+                    (title, i) =>
                         GivenFeeds.Item(
-                            it,
-                            $"{it} hos oss, og alle som vil kan komme innom.",
+                            title,
+                            $"{title} hos oss, og alle som vil kan komme innom.",
                             $"<link>https://example.org/{i}</link><pubDate>{now.AddDays(-1 - i):R}</pubDate>"
                         )
                 )

@@ -56,18 +56,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         var there = await gateway.Operator.Get($"/v1/updates/{id}");
         there = await gateway.Operator.Patch(
             $"/v1/updates/{id}",
-            new
-            {
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Kafé på fredag",
-                        body = "Vi flytter.",
-                    },
-                },
-            },
+            new { texts = ExampleItems.InBokmal("Kafé på fredag", "Vi flytter.") },
             ("If-Match", there.Tag!)
         );
         there.IsStatus(200);
@@ -124,13 +113,13 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     [InlineData(404, "it"), InlineData(200, "other"), InlineData(200, "longer"), InlineData(302, "it")]
     public async Task tells_nobody_who_did_not_ask(int status, string body)
     {
-        _subscriber.Answers = it =>
+        _subscriber.Answers = request =>
             (
                 status,
                 body switch
                 {
-                    "it" => it,
-                    "longer" => $"{it}x",
+                    "it" => request,
+                    "longer" => $"{request}x",
                     _ => "else",
                 }
             );
@@ -466,15 +455,17 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     }
 
     /// <summary>Gives a server as many subscriptions as one may have, until this test is over. None of them is ever to be told.</summary>
-    private Task Fill(string server) =>
-        Write(
+    private Task Fill(string server)
+    {
+        var limit = (long)Subscriptions.MostOfOneServer;
+        return Write(
             $"""
-            WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < {(long)
-                Subscriptions.MostOfOneServer})
+            WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < {limit})
             INSERT INTO push_subscription (id, topic, callback, server, until, failures)
             SELECT {_centre} || i, {Topic}, {$"https://{server}/"} || i, {server}, {TestClock.Now.AddDays(1)}, 0 FROM n
             """
         );
+    }
 
     private async Task Write(params FormattableString[] statements) =>
         await gateway

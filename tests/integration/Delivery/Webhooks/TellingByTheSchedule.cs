@@ -19,7 +19,7 @@ public class TellingByTheSchedule
     private static readonly DateTimeOffset begin = new(2026, 3, 1, 12, 0, 30, TimeSpan.Zero);
     private static readonly OrganisationId kbt = new("kbt");
     private static readonly WebhookId id = new("whk-bbbbbbbbbbbb");
-    private static readonly Caller editor = new(null, kbt, Role.Editor, [], null);
+    private static readonly Caller editor = TestCaller.Editor(kbt);
 
     // What the documents promise, up to a fifth longer by lot.
     private static readonly TimeSpan[] promised =

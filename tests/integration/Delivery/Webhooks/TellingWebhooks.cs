@@ -187,18 +187,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         (
             await _editor.Patch(
                 $"/v1/updates/{first}",
-                new
-                {
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Fremdeles den første",
-                            body = "",
-                        },
-                    },
-                },
+                new { texts = ExampleItems.InBokmal("Fremdeles den første", "") },
                 ("If-Match", there.Tag!)
             )
         ).IsStatus(200);

@@ -24,7 +24,7 @@ public sealed class ChangingEachReleasedField(RunningGateway gateway)
         var client = gateway.Operator;
         var samples = await SampleResources.Create(client, $"{receiver.Address()}");
         var helpWords = JsonNode.Parse((await client.Get("/v1/help-words")).Body);
-        await client.Put("/v1/help-words", helpWords, ("If-Match", "*"));
+        await client.Put("/v1/help-words", helpWords, IfMatch.Any);
 
         var fields = ReleasedField.All(method).OrderBy(it => Array.IndexOf(last, it.Name)).ToList();
         List<string> faults = [];

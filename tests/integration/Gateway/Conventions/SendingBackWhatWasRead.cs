@@ -56,7 +56,7 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
             "Ta med matpakke.",
             (await Send(gateway.Operator, "PATCH", path, edited, headers)).IsStatus(200).Text("summary")
         );
-        (await gateway.Operator.Patch(path, new { url = "https://example.org/kurs" }, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Patch(path, new { url = "https://example.org/kurs" }, IfMatch.Any)).IsStatus(200);
 
         Assert.Equal(
             "true",
@@ -127,21 +127,17 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
         var created = (
             await gateway.Operator.Post(
                 "/v1/activities",
-                new
-                {
-                    owner = await gateway.Centre(),
-                    kind = "course",
-                    title = "Kurs",
-                    place = "Hamar",
-                    format = "physical",
-                    starts = "2036-05-06T10:00",
-                    ends = "2036-05-06T12:00",
-                    pools = new { physical = new { capacity = 20 } },
-                }
+                ExampleItems.Activity(
+                    await gateway.Centre(),
+                    "2036-05-06T10:00",
+                    "2036-05-06T12:00",
+                    seats: 20,
+                    place: "Hamar"
+                )
             )
         ).IsStatus(201);
         var path = $"/v1/activities/{created.Text("id")}";
-        (await gateway.Operator.Post($"{path}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"{path}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
         return (path, await gateway.Operator.Get(path));
     }
 

@@ -172,9 +172,9 @@ internal sealed class Reachable
         {
             implementations[method.DeclaringType!] = maps = [
                 .. types
-                    .Where(it =>
-                        it is { IsClass: true, IsAbstract: false, ContainsGenericParameters: false }
-                        && method.DeclaringType!.IsAssignableFrom(it)
+                    .Where(candidate =>
+                        candidate is { IsClass: true, IsAbstract: false, ContainsGenericParameters: false }
+                        && method.DeclaringType!.IsAssignableFrom(candidate)
                     )
                     .Select(it => it.GetInterfaceMap(method.DeclaringType!)),
             ];

@@ -37,15 +37,7 @@ internal sealed record Common(
                 owner = centre,
                 networks = new[] { network },
                 topics = new[] { "hope" },
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Felles høringssvar",
-                        body = "Sentrene svarer **sammen**.",
-                    },
-                },
+                texts = ExampleItems.InBokmal("Felles høringssvar", "Sentrene svarer **sammen**."),
             }
         );
         var inside = await gateway.Operator.Post(
@@ -55,15 +47,7 @@ internal sealed record Common(
                 owner = centre,
                 networks = new[] { network },
                 audience = "members",
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Til medlemmene",
-                        body = "Møtet begynner klokka ti.",
-                    },
-                },
+                texts = ExampleItems.InBokmal("Til medlemmene", "Møtet begynner klokka ti."),
             }
         );
         foreach (var draft in new[] { open, inside })

@@ -18,9 +18,9 @@ public class ComparingWithTheTable(RunningGateway gateway)
     [Fact]
     public void asks_nobody_without_a_credential_for_a_permission_who_may_ask_anyway() =>
         Assert.Empty(
-            from it in ApiConcepts.Operations.All
-            where it.Access.IsPublic && it is { Permission: not null, NeedsNoKey: false }
-            select it.Name
+            from operation in ApiConcepts.Operations.All
+            where operation.Access.IsPublic && operation is { Permission: not null, NeedsNoKey: false }
+            select operation.Name
         );
 
     /// <summary>Each answer is held against the API's description too, so none may be left out.</summary>

@@ -90,12 +90,12 @@ internal sealed partial class RecordedExamples(Description description)
                 : null;
         Shorten(response);
         var sent = JsonSerializer.Serialize(body is not byte[] and not null ? body : null, readable);
+        var keyField = withKey ? " \"withKey\": true," : "";
+        var pathJson = JsonSerializer.Serialize(path, readable);
         var call = WithFixedValues(
             $$"""
             {
-                  "path": {{JsonSerializer.Serialize(path, readable)}}, "status": {{reply.Status}},{{(
-                withKey ? " \"withKey\": true," : ""
-            )}} "body": {{sent}},
+                  "path": {{pathJson}}, "status": {{reply.Status}},{{keyField}} "body": {{sent}},
                   "response": {{JsonSerializer.Serialize(response, readable)}}
                 }
             """

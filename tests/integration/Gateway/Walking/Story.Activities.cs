@@ -151,8 +151,8 @@ internal sealed partial class Story
             pools = new { digital = new { } },
         };
         var there = $"/v1/activities/{(await gateway.Operator.Post("/v1/activities", plan)).IsStatus(201).Text("id")}";
-        (await gateway.Operator.Post($"{there}/confirm", null, ("If-Match", "*"))).IsStatus(200);
-        (await gateway.Operator.Post($"{there}/open", null, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"{there}/confirm", null, IfMatch.Any)).IsStatus(200);
+        (await gateway.Operator.Post($"{there}/open", null, IfMatch.Any)).IsStatus(200);
         var place = $"{there}/registrations";
         var seat = (await two.Post(place, new { mode = "digital" })).IsStatus(201).Text("id");
         await Post(place, new { mode = "digital" }, self: three); // who walks has a seat too, where they can have one: those agree who took part

@@ -1,3 +1,5 @@
+using NetworkBackend.Tests.Gateway.Running;
+
 namespace NetworkBackend.Tests.Gateway.Walking;
 
 /// <summary>A centre's website sends an old post, and deletes it.</summary>
@@ -10,15 +12,7 @@ internal sealed partial class Story
             post,
             new
             {
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Tur til fjells",
-                        body = "Vi gikk til toppen.",
-                    },
-                },
+                texts = ExampleItems.InBokmal("Tur til fjells", "Vi gikk til toppen."),
                 originalUrl = "https://senteret.example/tur-til-fjells",
                 originalDate = "2021-05-17T12:00:00+02:00",
             }

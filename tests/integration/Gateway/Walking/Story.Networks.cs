@@ -1,3 +1,5 @@
+using NetworkBackend.Tests.Gateway.Running;
+
 namespace NetworkBackend.Tests.Gateway.Walking;
 
 internal sealed partial class Story
@@ -5,15 +7,7 @@ internal sealed partial class Story
     private async Task RemoveFromNetwork(string network)
     {
         var removal = new { reason = "Dette hører til i en annen region." };
-        var texts = new[]
-        {
-            new
-            {
-                language = "nb",
-                title = "Turgruppe",
-                body = "",
-            },
-        };
+        var texts = ExampleItems.InBokmal("Turgruppe", "");
         var offering = await gateway.Operator.Post(
             "/v1/offerings",
             new

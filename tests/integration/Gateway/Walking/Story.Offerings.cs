@@ -1,3 +1,5 @@
+using NetworkBackend.Tests.Gateway.Running;
+
 namespace NetworkBackend.Tests.Gateway.Walking;
 
 /// <summary>A self-help group from its first evening to its last one.</summary>
@@ -14,15 +16,7 @@ internal sealed partial class Story
                 ends = "20:00",
             },
         };
-        var texts = new[]
-        {
-            new
-            {
-                language = "nb",
-                title = "Selvhjelpsgruppe for angst",
-                body = "Vi møtes hver mandag.",
-            },
-        };
+        var texts = ExampleItems.InBokmal("Selvhjelpsgruppe for angst", "Vi møtes hver mandag.");
         var offering = await Post(
             "/v1/offerings",
             new

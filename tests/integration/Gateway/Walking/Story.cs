@@ -96,7 +96,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
                     name = "Erfaring i bruk",
                     to = "2099-01-01",
                 },
-                ("If-Match", "*")
+                IfMatch.Any
             )
         ).IsStatus(200);
         (await gateway.Operator.Put($"/v1/networks/{network}/members:sync", coordinating)).IsStatus(200);
@@ -114,9 +114,9 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         );
 
         // Several stories share a server, and only the operator may repeat a name.
-        (
-            await gateway.Operator.Patch($"/v1/members/{member}", new { name = "Oslo kommune" }, ("If-Match", "*"))
-        ).IsStatus(200);
+        (await gateway.Operator.Patch($"/v1/members/{member}", new { name = "Oslo kommune" }, IfMatch.Any)).IsStatus(
+            200
+        );
         await Put(
             $"/v1/members/{member}",
             new
@@ -176,7 +176,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
                     name = Name,
                     picture,
                 },
-                ("If-Match", "*")
+                IfMatch.Any
             )
         ).IsStatus(200);
         await Get($"/v1/pictures/{picture}");
@@ -191,15 +191,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             new
             {
                 owner,
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Veien videre",
-                        body = "",
-                    },
-                },
+                texts = ExampleItems.InBokmal("Veien videre", ""),
                 files = new[] { file },
                 publish = true,
             }
@@ -242,15 +234,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             new
             {
                 owner = member,
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Ledig stilling",
-                        body = "",
-                    },
-                },
+                texts = ExampleItems.InBokmal("Ledig stilling", ""),
                 networks = new[] { network },
                 publish = true,
             }
@@ -273,11 +257,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             }
         );
         (
-            await gateway.Operator.Post(
-                $"/v1/activities/{fair.IsStatus(201).Text("id")}/confirm",
-                null,
-                ("If-Match", "*")
-            )
+            await gateway.Operator.Post($"/v1/activities/{fair.IsStatus(201).Text("id")}/confirm", null, IfMatch.Any)
         ).IsStatus(200);
         await Post(
             $"/v1/networks/{network}/activities/{fair.Text("id")}/remove",
@@ -294,15 +274,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             new
             {
                 owner,
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Brukere om klinikken",
-                        body = "",
-                    },
-                },
+                texts = ExampleItems.InBokmal("Brukere om klinikken", ""),
                 material = new { kind = "report" },
                 publish = true,
             }
@@ -430,15 +402,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             new
             {
                 owner,
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Felles høringssvar",
-                        body = "Sentrene svarer **sammen**.",
-                    },
-                },
+                texts = ExampleItems.InBokmal("Felles høringssvar", "Sentrene svarer **sammen**."),
                 topics = new[] { "empowerment" },
                 inviteCentres = new[] { invited },
             }
@@ -593,18 +557,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         (
             await gateway.Operator.Patch(
                 $"/v1/updates/{own.Text("id")}",
-                new
-                {
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Torsdagskafé",
-                            body = story,
-                        },
-                    },
-                },
+                new { texts = ExampleItems.InBokmal("Torsdagskafé", story) },
                 ("If-Match", own.Tag!)
             )
         ).IsStatus(200);

@@ -37,10 +37,10 @@ internal sealed partial class Walker(
     private readonly Dictionary<string, Client> clients = [];
     private readonly List<(Regex Request, Operation Operation)> routes =
     [
-        .. from it in gateway.Requests
-        let pattern = $"^{string.Concat(Regex.Split(it.Request, @"(\{[^}]*\})").Select(part => part.StartsWith('{') ? "[^/?]+" : Regex.Escape(part)))}$"
+        .. from route in gateway.Requests
+        let pattern = $"^{string.Concat(Regex.Split(route.Request, @"(\{[^}]*\})").Select(part => part.StartsWith('{') ? "[^/?]+" : Regex.Escape(part)))}$"
         orderby pattern.Contains("[^", StringComparison.Ordinal)
-        select (new Regex(pattern), it.Operation),
+        select (new Regex(pattern), route.Operation),
     ];
 
     /// <summary>The operations that were tried.</summary>
@@ -180,7 +180,7 @@ internal sealed partial class Walker(
         {
             null => [],
             "new" => [("If-None-Match", "*")],
-            "*" => [("If-Match", "*")],
+            "*" => [IfMatch.Any],
             _ => [("If-Match", (await gateway.Operator.Get(tagOf)).Tag!)],
         };
         return method switch

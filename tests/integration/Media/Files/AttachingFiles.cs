@@ -74,7 +74,7 @@ public class AttachingFiles(RunningGateway gateway)
             ("fil", File(Papers.Pdf("En"), "hefte.pdf")),
             ("slag", "Booklet")
         );
-        var id = writer.Address.Split('/')[^1].Split('?')[0];
+        var id = writer.CurrentId;
         var first = (await gateway.Public.Get($"/v1/updates/{id}")).Json.GetProperty("files")[0];
         Assert.Equal(
             "booklet",
@@ -87,7 +87,7 @@ public class AttachingFiles(RunningGateway gateway)
             ($"fil-ny-{first.GetProperty("id").GetString()}", File(newer, "hefte-2.pdf"))
         );
 
-        Assert.Contains("Lagret.", writer.Text, StringComparison.Ordinal);
+        writer.Shows("Lagret.");
         Assert.Equal(newer, (await gateway.Public.Get(url)).IsStatus(200).Body);
         await writer.Press(
             "Lagre endringen",
@@ -115,17 +115,17 @@ public class AttachingFiles(RunningGateway gateway)
                 ("tekst-nb", "Det jeg skrev."),
                 ("fil", File(content, "rapport.pdf"))
             );
-            Assert.Contains(reason, writer.Text, StringComparison.Ordinal);
+            writer.Shows(reason);
             Assert.Equal("Det jeg skrev.", writer.Page.QuerySelector("textarea")!.TextContent.Trim());
         }
 
         await writer.Press("Publiser", ("fil", File(Papers.Pdf(Inside), "rapport.pdf")));
-        Assert.Contains("Kan alle lese dette?", writer.Text, StringComparison.Ordinal);
+        writer.Shows("Kan alle lese dette?");
         Assert.Equal("01019012480", writer.Page.QuerySelector("mark")!.TextContent);
         var id = writer.Page.QuerySelector("form")!.GetAttribute("action")!.Split('/')[^1];
         Assert.Equal(404, (await gateway.Public.Get($"/v1/updates/{id}")).Status);
         await writer.Press("Dette kan stå, publiser");
-        Assert.Contains("Saken er publisert", writer.Text, StringComparison.Ordinal);
+        writer.Shows("Saken er publisert");
 
         Assert.Equal(
             id,

@@ -21,7 +21,7 @@ public class AttachingFilesToPages(RunningGateway gateway)
             ("tekst-side", "Les dem."),
             ("fil", File([.. "<html>"u8], "a.pdf"))
         );
-        Assert.Contains("noe annet enn navnet sier", editor.Text, StringComparison.Ordinal);
+        editor.Shows("noe annet enn navnet sier");
         Assert.Equal("Les dem.", editor.Page.QuerySelector("textarea")!.TextContent.Trim());
         await editor.Press("Publiser", ("fil", File(Papers.Pdf("Ring Kari på 912 34 567."), "vedtekter.pdf")));
         Assert.Equal("912 34 567", editor.Page.QuerySelector("mark")!.TextContent);
@@ -30,7 +30,7 @@ public class AttachingFilesToPages(RunningGateway gateway)
         await editor.Press("Dette kan stå, publiser");
 
         Assert.Equal($"/sider/{page}", editor.Address);
-        Assert.Contains("vedtekter.pdf PDF, 0,1 MB", editor.Text, StringComparison.Ordinal);
+        editor.Shows("vedtekter.pdf PDF, 0,1 MB");
         var url = editor.Page.QuerySelector(".files a")!.GetAttribute("href")!;
         (await gateway.Public.Get(url)).IsStatus(200);
 
@@ -88,44 +88,14 @@ public class AttachingFilesToPages(RunningGateway gateway)
         );
         var file = await Upload(centre, "a.pdf");
         var newer = await Upload(centre, "b.pdf", $"&replaces={file}");
-        object Said(params string[] files) =>
-            new
-            {
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Side",
-                        body = "Tekst.",
-                    },
-                },
-                files,
-            };
+        object Said(params string[] files) => new { texts = ExampleItems.InBokmal("Side", "Tekst."), files };
         var foreign = await Upload(await gateway.Centre(), "c.pdf");
         (await editor.Put(page, Said(foreign), ("If-None-Match", "*"))).IsProblem(422, "page.no_such_file");
         (await editor.Put(page, Said(file, newer), ("If-None-Match", "*"))).IsProblem(422, "page.file_twice");
         (await stranger.Put(page, Said(), ("If-None-Match", "*"))).IsProblem(403, "page.not_editor");
 
         (await editor.Put(page, Said(file), ("If-None-Match", "*"))).IsStatus(201);
-        (
-            await editor.Put(
-                page,
-                new
-                {
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Side",
-                            body = "Ny.",
-                        },
-                    },
-                },
-                ("If-Match", "*")
-            )
-        ).IsStatus(200);
+        (await editor.Put(page, new { texts = ExampleItems.InBokmal("Side", "Ny.") }, IfMatch.Any)).IsStatus(200);
         var now = (await gateway.Public.Get(page)).IsStatus(200);
         Assert.Equal([file], now.Json.GetProperty("files").EnumerateArray().Select(it => it.GetString()));
         Assert.Contains(

@@ -244,15 +244,7 @@ public class SharingFiles(RunningGateway gateway)
                 new
                 {
                     owner = centre,
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Episode 1",
-                            body = "Hør.",
-                        },
-                    },
+                    texts = ExampleItems.InBokmal("Episode 1", "Hør."),
                     publish = true,
                     media = new[]
                     {
@@ -312,15 +304,7 @@ public class SharingFiles(RunningGateway gateway)
                 new
                 {
                     owner,
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Ny rapport",
-                            body = "Les den.",
-                        },
-                    },
+                    texts = ExampleItems.InBokmal("Ny rapport", "Les den."),
                     files,
                 }
             )

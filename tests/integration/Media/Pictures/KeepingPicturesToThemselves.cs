@@ -72,18 +72,16 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
         var activity = (
             await gateway.Operator.Post(
                 "/v1/activities",
-                new
-                {
-                    owner = centre,
-                    kind = "gathering",
-                    title = "Åpen kveld",
-                    format = "physical",
-                    place = "Oslo",
-                    starts = "2099-03-01T18:00",
-                    ends = "2099-03-01T20:00",
-                    pools = new { physical = new { capacity = 10 } },
-                    picture,
-                }
+                ExampleItems.Activity(
+                    centre,
+                    "2099-03-01T18:00",
+                    "2099-03-01T20:00",
+                    "Åpen kveld",
+                    kind: "gathering",
+                    seats: 10,
+                    place: "Oslo",
+                    picture: picture
+                )
             )
         ).IsStatus(201);
         (await gateway.Public.Get(File(picture))).IsStatus(404);
@@ -220,15 +218,7 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
     private async Task<string> Body(string address) =>
         System.Text.Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body);
 
-    private static object[] Texts() =>
-        [
-            new
-            {
-                language = "nb",
-                title = "Rundt bålet",
-                body = "Vi møttes.",
-            },
-        ];
+    private static object[] Texts() => ExampleItems.InBokmal("Rundt bålet", "Vi møttes.");
 
     private async Task<(string Centre, string Picture)> Uploaded()
     {
@@ -271,7 +261,7 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
                     name = centre,
                     picture,
                 },
-                ("If-Match", "*")
+                IfMatch.Any
             )
         ).IsStatus(200);
 }

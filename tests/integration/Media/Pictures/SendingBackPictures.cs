@@ -62,15 +62,7 @@ public sealed class SendingBackPictures(RunningGateway gateway)
         }
 
         var path = $"/v1/external-updates/{centre}/1";
-        var texts = new[]
-        {
-            new
-            {
-                language = "nb",
-                title = "Tur",
-                body = "Tekst.",
-            },
-        };
+        var texts = ExampleItems.InBokmal("Tur", "Tekst.");
         var created = await gateway.Operator.Put(
             path,
             new { texts, pictures = letters.Select(it => new { id = ids[it] }) }

@@ -9,15 +9,13 @@ namespace NetworkBackend.Tests.Pictures;
 [Collection("site")]
 public class ShowingAGallery(RunningGateway gateway)
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
-
     [Theory, OnDatabases]
     public Task shows_pictures_everywhere_and_erases_one_with_all_its_captions(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async on =>
         {
             var (centre, update, ids) = await Published(on, "Navngitt");
             var path = $"/v1/updates/{update}";
-            (await on.Operator.Patch(path, new { pictures = Captioned(ids, "Rettet") }, anyVersion)).IsStatus(200);
+            (await on.Operator.Patch(path, new { pictures = Captioned(ids, "Rettet") }, IfMatch.Any)).IsStatus(200);
             var feed = $"/feeds/centres/{centre}";
             string[] outputs =
             [
@@ -50,7 +48,7 @@ public class ShowingAGallery(RunningGateway gateway)
                 Assert.Matches($"(?s)^(?!.*({ids[0]}|Rettet0)).*Rettet1.*Rettet2", await Body(on, output));
             }
 
-            (await on.Operator.Post($"{path}/redactions", new { revision = 2, reason = "Navn" }, anyVersion)).IsStatus(
+            (await on.Operator.Post($"{path}/redactions", new { revision = 2, reason = "Navn" }, IfMatch.Any)).IsStatus(
                 200
             );
             (await on.Operator.Get($"/v1/pictures/{ids[2]}")).IsStatus(404);
@@ -100,7 +98,7 @@ public class ShowingAGallery(RunningGateway gateway)
             (await Patch(new { pictures = Captioned([ids[2], ids[2]], "") })).Text("code")
         );
 
-        Task<Reply> Patch(object change) => gateway.Operator.Patch(path, change, anyVersion);
+        Task<Reply> Patch(object change) => gateway.Operator.Patch(path, change, IfMatch.Any);
     }
 
     [Fact]
@@ -109,7 +107,7 @@ public class ShowingAGallery(RunningGateway gateway)
         var (_, update, ids) = await Published(gateway, "B");
         var other = await gateway.Centre();
         var path = $"/v1/updates/{update}";
-        await gateway.Operator.Patch(path, new { inviteCentres = new[] { other } }, anyVersion);
+        await gateway.Operator.Patch(path, new { inviteCentres = new[] { other } }, IfMatch.Any);
         foreach (
             var change in new object[]
             {
@@ -119,7 +117,7 @@ public class ShowingAGallery(RunningGateway gateway)
         )
         {
             (await gateway.Operator.Post($"{path}/consents/{other}", new { answer = "accept" })).IsStatus(200);
-            (await gateway.Operator.Patch(path, change, anyVersion)).IsStatus(200);
+            (await gateway.Operator.Patch(path, change, IfMatch.Any)).IsStatus(200);
             Assert.Empty((await gateway.Public.Get($"/v1/feeds/centres/{other}")).Items);
         }
     }
@@ -152,16 +150,16 @@ public class ShowingAGallery(RunningGateway gateway)
         if (kind != "networks")
         {
             var leader = await gateway.KeyFor(id, "leader");
-            Assert.Equal("picture.no_such_logo", (await leader.Patch(path, new { logo }, anyVersion)).Text("code"));
+            Assert.Equal("picture.no_such_logo", (await leader.Patch(path, new { logo }, IfMatch.Any)).Text("code"));
         }
 
-        var profile = (await gateway.Operator.Patch(path, new { logo }, anyVersion)).IsStatus(200);
+        var profile = (await gateway.Operator.Patch(path, new { logo }, IfMatch.Any)).IsStatus(200);
         Assert.Equal(
             logo,
-            (await gateway.Operator.Put(path, new { kind = profile.Text("kind"), name = id }, anyVersion)).Text("logo")
+            (await gateway.Operator.Put(path, new { kind = profile.Text("kind"), name = id }, IfMatch.Any)).Text("logo")
         );
         (await gateway.Public.Get($"/pictures/{logo}-480.jpg")).IsStatus(200);
-        (await gateway.Operator.Patch(path, new { logo = "" }, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Patch(path, new { logo = "" }, IfMatch.Any)).IsStatus(200);
         (await gateway.Public.Get($"/pictures/{logo}-480.jpg")).IsStatus(404);
     }
 
@@ -189,15 +187,7 @@ public class ShowingAGallery(RunningGateway gateway)
     {
         var owner = await on.Centre();
         string[] ids = [await Upload(on, owner), await Upload(on, owner), await Upload(on, owner)];
-        var texts = new[]
-        {
-            new
-            {
-                language = "nb",
-                title = "Tur",
-                body = "Vi gikk.",
-            },
-        };
+        var texts = ExampleItems.InBokmal("Tur", "Vi gikk.");
         var update = await on.Operator.Post(
             "/v1/updates",
             new

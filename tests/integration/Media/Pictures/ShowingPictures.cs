@@ -196,7 +196,7 @@ public class ShowingPictures(RunningGateway gateway)
                     picture = of,
                 }
             );
-            (await gateway.Operator.Delete($"/v1/updates/{draft.Text("id")}", ("If-Match", "*"))).IsStatus(204);
+            (await gateway.Operator.Delete($"/v1/updates/{draft.Text("id")}", IfMatch.Any)).IsStatus(204);
         }
 
         (await gateway.Public.Get($"/pictures/{picture}-960.jpg")).IsStatus(200);
@@ -229,7 +229,7 @@ public class ShowingPictures(RunningGateway gateway)
                     name = other,
                     picture,
                 },
-                ("If-Match", "*")
+                IfMatch.Any
             )
         ).IsProblem(422, "centre.no_such_picture");
     }
@@ -257,15 +257,7 @@ public class ShowingPictures(RunningGateway gateway)
         ).IsProblem(413, "body.too_large");
     }
 
-    private static object[] Texts() =>
-        [
-            new
-            {
-                language = "nb",
-                title = "Rundt bålet",
-                body = "Vi møttes.",
-            },
-        ];
+    private static object[] Texts() => ExampleItems.InBokmal("Rundt bålet", "Vi møttes.");
 
     private async Task<(string Centre, string Picture)> Uploaded(string alt)
     {

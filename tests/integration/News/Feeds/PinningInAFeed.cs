@@ -144,21 +144,7 @@ public class PinningInAFeed(RunningGateway gateway)
         var (editor, colleague) = (await gateway.KeyFor(coordinator, "editor"), await gateway.KeyFor(member, "editor"));
         var draft = await editor.Post(
             "/v1/updates",
-            new
-            {
-                owner = coordinator,
-                audience = "members",
-                networks = new[] { network },
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Innad",
-                        body = "",
-                    },
-                },
-            }
+            ExampleItems.Update(coordinator, "Innad", body: "", audience: "members", networks: [network])
         );
         await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
         var feed = $"/v1/feeds/networks/{network}/members";

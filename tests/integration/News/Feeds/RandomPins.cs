@@ -76,14 +76,13 @@ public sealed class RandomPins
             await session.Execute([
                 .. from i in Enumerable.Range(0, Updates)
                 let id = IdOf(i)
+                let published = i % 3 == 0 ? noon.AddDays(-8 - (i % 7)) : noon
                 from row in new[]
                 {
                     Statement.Of(
                         $"""
                         INSERT INTO update_row (id, version, state, owner, revision, created, dated, published, others, topics, tags, networks)
-                        VALUES ({id}, 1, 'published', 'kbt', 1, {noon}, {noon}, {(
-                            i % 3 == 0 ? noon.AddDays(-8 - (i % 7)) : noon
-                        )}, '[]', '[]', '[]', '[]')
+                        VALUES ({id}, 1, 'published', 'kbt', 1, {noon}, {noon}, {published}, '[]', '[]', '[]', '[]')
                         """
                     ),
                     Statement.Of(
@@ -164,10 +163,10 @@ public sealed class RandomPins
         public bool EverFull { get; private set; }
 
         public IEnumerable<(string Update, (long Stands, long Version) Place, DateTimeOffset Until)> Pinned =>
-            from it in _present
-            where it.Value.Until is not null
-            orderby it.Value.Place descending
-            select (it.Key, it.Value.Place, it.Value.Until!.Value);
+            from entry in _present
+            where entry.Value.Until is not null
+            orderby entry.Value.Place descending
+            select (entry.Key, entry.Value.Place, entry.Value.Until!.Value);
 
         public void Take(FeedEvent change, long version, DateTimeOffset at)
         {

@@ -55,18 +55,7 @@ public class ReadingAFeed(RunningGateway gateway)
         Assert.Equal("Før", (await gateway.Public.Get(feed)).Items.Single().GetProperty("title").GetString());
         var revised = await gateway.Operator.Patch(
             there,
-            new
-            {
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Etter",
-                        body = "",
-                    },
-                },
-            },
+            new { texts = ExampleItems.InBokmal("Etter", "") },
             ("If-Match", update.Tag!)
         );
         Assert.Equal("Etter", (await gateway.Public.Get(feed)).Items.Single().GetProperty("title").GetString());

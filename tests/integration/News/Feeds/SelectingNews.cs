@@ -91,20 +91,7 @@ public class SelectingNews(RunningGateway gateway)
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         var draft = await gateway.Operator.Post(
             "/v1/updates",
-            new
-            {
-                owner,
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Sammen",
-                        body = "",
-                    },
-                },
-                inviteCentres = new[] { other },
-            }
+            ExampleItems.Update(owner, "Sammen", body: "", inviteCentres: [other])
         );
         (
             await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))

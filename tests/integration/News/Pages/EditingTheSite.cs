@@ -46,19 +46,7 @@ public class EditingTheSite(RunningGateway gateway)
         );
     }
 
-    private static object Said(string title, string body) =>
-        new
-        {
-            texts = new[]
-            {
-                new
-                {
-                    language = "nb",
-                    title,
-                    body,
-                },
-            },
-        };
+    private static object Said(string title, string body) => new { texts = ExampleItems.InBokmal(title, body) };
 
     private async Task Write(string id, string title, string body)
     {

@@ -4,6 +4,7 @@ using System.Text.Json;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.PersonalData.Desk;
 
 namespace NetworkBackend.Tests.Recommendations;
 
@@ -33,7 +34,7 @@ public class AnsweringAReport(RunningGateway gateway)
         await writer.Press("Lagre svaret", ("svar-2", "WillNot"), ("ord-2", "Vi har ikke folk."));
 
         await clinic.Open($"/desk/{service}");
-        Assert.Contains("Hva vil dere gjøre med anbefalingene?", clinic.Text, StringComparison.Ordinal);
+        clinic.Shows("Hva vil dere gjøre med anbefalingene?");
         await clinic.Follow("Rapport");
         await clinic.Press(
             "Lagre svaret",
@@ -41,12 +42,12 @@ public class AnsweringAReport(RunningGateway gateway)
             ("ord-1", "Kari Hansen fra Hamar har schizofreni."),
             ("igjen-1", autumn)
         );
-        Assert.Contains(AskingAboutPersonalData.Question, clinic.Text, StringComparison.Ordinal);
+        clinic.Shows(AskingAboutPersonalData.Question);
         await clinic.Press("Rett teksten");
         await clinic.Press("Lagre svaret", ("ord-1", "Alle blir spurt fra høsten."));
 
         await clinic.Open($"/desk/{service}");
-        Assert.DoesNotContain("Hva vil dere gjøre med anbefalingene?", clinic.Text, StringComparison.Ordinal);
+        clinic.ShowsNo("Hva vil dere gjøre med anbefalingene?");
         var page = Encoding.UTF8.GetString(
             (await gateway.Public.Get($"/nyheter/{report}", ("Accept", "text/html"))).IsStatus(200).Body
         );
@@ -108,23 +109,11 @@ public class AnsweringAReport(RunningGateway gateway)
         var report = (
             await gateway.Operator.Post(
                 "/v1/updates",
-                new
-                {
-                    owner = centre,
-                    publish = true,
-                    material = new { kind = "report" },
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Rapport",
-                            body = "",
-                        },
-                    },
-                }
+                ExampleItems.Update(centre, "Rapport", body: "", material: new { kind = "report" }, publish: true)
             )
-        ).IsStatus(201).Text("id");
+        )
+            .IsStatus(201)
+            .Text("id");
         return (report, $"/v1/updates/{report}/recommendations");
     }
 

@@ -16,7 +16,7 @@ public class EvaluatingAService(RunningGateway gateway)
         await kari.Follow("La brukere evaluere en tjeneste");
         await kari.Press("Lag samtalen", ("tjeneste", service));
 
-        var there = $"/v1/activities/{kari.Address.Split('?')[0].Split('/')[^1]}";
+        var there = $"/v1/activities/{kari.CurrentId}";
         var interview = (await gateway.Operator.Get(there)).IsStatus(200).Json;
         Assert.Equal($"bruker-spor-bruker-{service}", interview.GetProperty("series").GetString());
         Assert.False(interview.GetProperty("listed").GetBoolean());
@@ -27,14 +27,12 @@ public class EvaluatingAService(RunningGateway gateway)
         );
 
         var starts = TestClock.Now.AddDays(9);
-        (await gateway.Operator.Patch(there, new { starts, ends = starts.AddHours(2) }, ("If-Match", "*"))).IsStatus(
-            200
-        );
-        (await gateway.Operator.Post($"{there}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
-        (await gateway.Operator.Post($"{there}/open", null, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Patch(there, new { starts, ends = starts.AddHours(2) }, IfMatch.Any)).IsStatus(200);
+        (await gateway.Operator.Post($"{there}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
+        (await gateway.Operator.Post($"{there}/open", null, IfMatch.Any)).IsStatus(200);
         using Visitor participant = new(gateway.Public.Http.BaseAddress!);
         await participant.Open($"/pamelding{there["/v1/activities".Length..]}");
-        Assert.Contains("får ikke vite hvem som deltar", participant.Text, StringComparison.Ordinal);
+        participant.Shows("får ikke vite hvem som deltar");
         await participant.Press("Meld meg på", ("navn", "Perolav Strand"), ("kontakt", "perolav@senteret.example"));
 
         var leader = await gateway.PersonFor(service, "leader");

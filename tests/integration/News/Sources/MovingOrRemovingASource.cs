@@ -26,7 +26,7 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
         var source = await Registered(Feed(erased));
         await Polled(source);
         var path = $"/v1/updates/{Assert.Single(await Listed())}";
-        (await Editor.Post($"{path}/withdraw", new { reason = "Etter ønske" }, ("If-Match", "*"))).IsStatus(200);
+        (await Editor.Post($"{path}/withdraw", new { reason = "Etter ønske" }, IfMatch.Any)).IsStatus(200);
         (await Editor.Post($"{path}/redactions", new { revision = 1, reason = "Navn" })).IsStatus(200);
         Serve(Feed(erased + Post("old", "old", "Musikk", Story)));
         await Polled(source);
@@ -73,7 +73,7 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
 
         await staff.Press("Lagre adressen", ("ny-adresse", address));
 
-        Assert.Contains(message, staff.Text, StringComparison.Ordinal);
+        staff.Shows(message);
         var typed = Assert.Single(staff.Page.QuerySelectorAll("[name=ny-adresse]"), it =>
             (it.GetAttribute("value") ?? "") == address
         );
@@ -92,11 +92,11 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
         using var staff = await OpenSources();
 
         await staff.Press("Lagre adressen", ("ny-adresse", Elsewhere.At("/home").AbsoluteUri));
-        Assert.Contains("ikke prøvd ennå", staff.Text, StringComparison.Ordinal);
+        staff.Shows("ikke prøvd ennå");
         await staff.Press("Les nå");
 
-        Assert.DoesNotContain("Virker", staff.Text, StringComparison.Ordinal);
-        Assert.Contains("Bruk adressen til nyhetsstrømmen", staff.Text, StringComparison.Ordinal);
+        staff.ShowsNo("Virker");
+        staff.Shows("Bruk adressen til nyhetsstrømmen");
     }
 
     [Fact]
@@ -109,8 +109,8 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
 
         await staff.Press("Fjern");
 
-        Assert.Contains("blir stående", staff.Text, StringComparison.Ordinal);
-        Assert.Contains("kan komme tilbake med en ny kilde", staff.Text, StringComparison.Ordinal);
+        staff.Shows("blir stående");
+        staff.Shows("kan komme tilbake med en ny kilde");
         var firstPage = Titles(staff);
         await staff.Follow("Eldre saker");
         Assert.Equal(

@@ -154,22 +154,7 @@ public abstract class NewsFromSources(RunningGateway gateway) : CentreWithSource
 
     private protected async Task<string> Own(string title, string body)
     {
-        var draft = await Editor.Post(
-            "/v1/updates",
-            new
-            {
-                owner = Centre,
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title,
-                        body,
-                    },
-                },
-            }
-        );
+        var draft = await Editor.Post("/v1/updates", ExampleItems.Update(Centre, title, body));
         Assert.Equal(201, draft.Status);
         (await Editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).IsStatus(200);
         return draft.Text("id");

@@ -174,18 +174,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         (
             await Editor.Patch(
                 $"/v1/updates/{id}",
-                new
-                {
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Kafé",
-                            body = "Vi flytter.",
-                        },
-                    },
-                },
+                new { texts = ExampleItems.InBokmal("Kafé", "Vi flytter.") },
                 ("If-Match", revised.Tag!)
             )
         ).IsStatus(200);

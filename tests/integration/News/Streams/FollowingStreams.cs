@@ -22,18 +22,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
         (
             await gateway.Operator.Patch(
                 $"/v1/updates/{id}",
-                new
-                {
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Kafé på fredag",
-                            body = "Vi flytter.",
-                        },
-                    },
-                },
+                new { texts = ExampleItems.InBokmal("Kafé på fredag", "Vi flytter.") },
                 ("If-Match", published.Tag!)
             )
         ).IsStatus(200);
@@ -48,11 +37,11 @@ public sealed class FollowingStreams(RunningGateway gateway)
         await reader.Count(3);
         Assert.Equal(
             [("entry", "Kafé på torsdag", 1), ("entry", "Kafé på fredag", 2), ("gone", null, 0)],
-            reader.Has.Select(it =>
+            reader.Has.Select(received =>
                 (
-                    it.Type,
-                    it.Type == "gone" ? null : it.Data.GetProperty("title").GetString(),
-                    it.Type == "gone" ? 0 : it.Data.GetProperty("revision").GetInt32()
+                    received.Type,
+                    received.Type == "gone" ? null : received.Data.GetProperty("title").GetString(),
+                    received.Type == "gone" ? 0 : received.Data.GetProperty("revision").GetInt32()
                 )
             )
         );
@@ -236,21 +225,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
         );
         var draft = await gateway.Operator.Post(
             "/v1/updates",
-            new
-            {
-                owner = member,
-                audience = "members",
-                networks = new[] { network },
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Innad",
-                        body = "",
-                    },
-                },
-            }
+            ExampleItems.Update(member, "Innad", body: "", audience: "members", networks: [network])
         );
         (
             await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
@@ -279,18 +254,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
         (
             await gateway.Operator.Patch(
                 $"/v1/updates/{draft.Text("id")}",
-                new
-                {
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Ikke lenger",
-                            body = "",
-                        },
-                    },
-                },
+                new { texts = ExampleItems.InBokmal("Ikke lenger", "") },
                 ("If-Match", later.Tag!)
             )
         ).IsStatus(200);
@@ -317,21 +281,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
         (await gateway.Operator.Delete($"/v1/keys/{KeyId.In(key)}")).IsStatus(204);
         var draft = await gateway.Operator.Post(
             "/v1/updates",
-            new
-            {
-                owner = member,
-                audience = "members",
-                networks = new[] { network },
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Innad",
-                        body = "",
-                    },
-                },
-            }
+            ExampleItems.Update(member, "Innad", body: "", audience: "members", networks: [network])
         );
         (
             await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))

@@ -6,8 +6,6 @@ namespace NetworkBackend.Tests.Updates;
 /// <summary>Makes activities and op-eds, and waits for their announcements.</summary>
 internal static class AnnouncedSources
 {
-    public static readonly (string, string) AnyVersion = ("If-Match", "*");
-
     public static async Task<(string Id, string Update)> Dinner(
         RunningGateway on,
         string owner,
@@ -19,20 +17,17 @@ internal static class AnnouncedSources
         string[] organisers = partner is null ? [] : [partner];
         var proposed = await on.Operator.Post(
             "/v1/activities",
-            new
-            {
+            ExampleItems.Activity(
                 owner,
-                network,
-                organisers,
-                kind = "gathering",
-                title = "Middag for alle",
-                format = "physical",
-                location = new { kind = "house", centre = house ?? owner },
-                topics = new[] { "hope" },
-                starts = "2099-09-15T17:00",
-                ends = "2099-09-15T19:00",
-                pools = new { physical = new { } },
-            }
+                "2099-09-15T17:00",
+                "2099-09-15T19:00",
+                "Middag for alle",
+                kind: "gathering",
+                location: new { kind = "house", centre = house ?? owner },
+                network: network,
+                organisers: organisers,
+                topics: ["hope"]
+            )
         );
         var id = proposed.IsStatus(201).Text("id");
         if (partner is not null)
@@ -40,21 +35,14 @@ internal static class AnnouncedSources
             (await on.Operator.Post($"/v1/activities/{id}/organisers/{partner}/accept", null)).IsStatus(200);
         }
 
-        (await on.Operator.Post($"/v1/activities/{id}/confirm", null, AnyVersion)).IsStatus(200);
+        (await on.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
         return (id, await Delivered(on, ActivityAnnouncement.IdFor(new(id)).Value));
     }
 
     /// <summary>The lead does not sign, unless it is the signer.</summary>
     public static async Task<(string Id, string Update)> OpEd(RunningGateway on, string lead, string signer)
     {
-        var opEd = new
-        {
-            kind = "op-ed",
-            owner = lead,
-            title = "Ettervern",
-            issuer = "Avisa",
-            deadline = "2099-03-01T12:00",
-        };
+        var opEd = ExampleItems.Consultation(lead, "Ettervern", kind: "op-ed", issuer: "Avisa");
         var id = (await on.Operator.Post("/v1/consultations", opEd)).IsStatus(201).Text("id");
         var path = $"/v1/consultations/{id}/response";
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
@@ -94,7 +82,7 @@ internal static class AnnouncedSources
 
     public static async Task Unlist(RunningGateway on, string activity, string update)
     {
-        (await on.Operator.Patch($"/v1/activities/{activity}", new { listed = false }, AnyVersion)).IsStatus(200);
+        (await on.Operator.Patch($"/v1/activities/{activity}", new { listed = false }, IfMatch.Any)).IsStatus(200);
         await Waiting.Until(async () => (await on.Public.Get($"/v1/updates/{update}")).Status == 410);
     }
 }

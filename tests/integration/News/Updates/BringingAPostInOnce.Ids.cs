@@ -12,7 +12,7 @@ public sealed partial class BringingAPostInOnce
     public async Task a_draft_corrects_the_mirrors_own_post_that_staff_published()
     {
         var id = (await SendAs("1", publish: false)).Text("id");
-        (await Editor.Post($"/v1/updates/{id}/publish", new { }, anyVersion)).IsStatus(200);
+        (await Editor.Post($"/v1/updates/{id}/publish", new { }, IfMatch.Any)).IsStatus(200);
 
         await SendAs("1", title: "Rettet", publish: false);
 
@@ -106,7 +106,7 @@ public sealed partial class BringingAPostInOnce
     {
         await SendAs("1");
         var edit = new { texts = Texts("Vår tekst"), eraseEarlier };
-        (await Editor.Patch(await PathOf("Tur"), edit, anyVersion)).IsStatus(200);
+        (await Editor.Patch(await PathOf("Tur"), edit, IfMatch.Any)).IsStatus(200);
 
         await SendAs("ny");
         await Delete("1");
@@ -136,15 +136,7 @@ public sealed partial class BringingAPostInOnce
 
     private Task<Reply> SendAs(string id, string body = Words, string title = "Tur", bool publish = true)
     {
-        object[] texts =
-        [
-            new
-            {
-                language = "nb",
-                title,
-                body,
-            },
-        ];
+        object[] texts = ExampleItems.InBokmal(title, body);
         var post = new
         {
             texts,

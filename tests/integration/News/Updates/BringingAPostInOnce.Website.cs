@@ -15,7 +15,6 @@ namespace NetworkBackend.Tests.Updates;
 /// <summary>The website with its three ways in, its staff, and a reader.</summary>
 public sealed partial class BringingAPostInOnce
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
     private static readonly object reason = new { reason = "Etter ønske" };
 
     /// <summary>The ids of all entries that a feed reader has seen.</summary>
@@ -39,15 +38,7 @@ public sealed partial class BringingAPostInOnce
     /// <summary>Each way has other words, so that only the address can tell.</summary>
     private static string TextOf(string words) => $"<p>{words} <a href=\"../pamelding/\">Mer</a></p>";
 
-    private static object[] Texts(string title) =>
-        [
-            new
-            {
-                language = "nb",
-                title,
-                body = TextOf("Fra programmet."),
-            },
-        ];
+    private static object[] Texts(string title) => ExampleItems.InBokmal(title, TextOf("Fra programmet."));
 
     private static string SlugOf(string title) => Uri.EscapeDataString(title).ToLowerInvariant();
 
@@ -139,7 +130,7 @@ public sealed partial class BringingAPostInOnce
     private async Task<string> Withdraw(string title)
     {
         var path = await PathOf(title);
-        (await Editor.Post($"{path}/withdraw", reason, anyVersion)).IsStatus(200);
+        (await Editor.Post($"{path}/withdraw", reason, IfMatch.Any)).IsStatus(200);
         return path;
     }
 

@@ -19,10 +19,10 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
         var first = await PathOf("Bål");
         await AssertLinkIsResolved(first);
         await AssertListed([.. titles.Order()]);
-        (await Editor.Patch(first, new { topics = (string[])["hope"] }, anyVersion)).IsStatus(200);
+        (await Editor.Patch(first, new { topics = (string[])["hope"] }, IfMatch.Any)).IsStatus(200);
         await Withdraw("Trukket");
         await Erase("Slettet");
-        (await Editor.Patch(await PathOf("Redigert"), new { texts = Texts("Vår tekst") }, anyVersion)).IsStatus(200);
+        (await Editor.Patch(await PathOf("Redigert"), new { texts = Texts("Vår tekst") }, IfMatch.Any)).IsStatus(200);
 
         await Bring(order[1]);
         await AssertListed("Bål", "Senere", "Vår tekst");
@@ -73,7 +73,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
         var id = (await Send("Bål", "Navngitt")).Text("id");
         using var staff = await Visitor.For(Gateway, Centre);
         await staff.Open($"/desk/{Centre}/saker/{id}");
-        Assert.Contains("kom fra nettstedet deres", staff.Text, StringComparison.Ordinal);
+        staff.Shows("kom fra nettstedet deres");
         var tags = staff.Page.QuerySelector("input[value=friluft]")!.GetAttribute("name")!;
         await staff.Press("Lagre endringen", (tags, null), ("nye-emneord", "kaffe"));
 
@@ -175,7 +175,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     {
         await SendDated("1", "Navngitt", "nyheter", "2024-05-01");
         var correction = new { texts = Texts("Anonym"), eraseEarlier = true };
-        (await Editor.Patch(await PathOf("Navngitt"), correction, anyVersion)).IsStatus(200);
+        (await Editor.Patch(await PathOf("Navngitt"), correction, IfMatch.Any)).IsStatus(200);
 
         Assert.Equal("ignored", (await SendDated("2", "To", "nyheter", "2024-06-01")).Text("result"));
         (await Editor.Delete($"{Posts}/2")).IsStatus(404);
@@ -232,7 +232,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
         titles = ["Bål", "Trukket", "Redigert"];
         await Bring(way);
         await Withdraw("Trukket");
-        (await Editor.Patch(await PathOf("Redigert"), new { texts = Texts("Vår tekst") }, anyVersion)).IsStatus(200);
+        (await Editor.Patch(await PathOf("Redigert"), new { texts = Texts("Vår tekst") }, IfMatch.Any)).IsStatus(200);
         foreach (var title in titles)
         {
             (await Editor.Put($"{Posts}/{title}", new { texts = Texts(title) })).IsStatus(201);
@@ -292,7 +292,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     {
         await Poll(held: true);
         var draft = Assert.Single((await Editor.Get($"/v1/updates?centre={Centre}")).Items);
-        (await Editor.Delete($"/v1/updates/{draft.GetProperty("id")}", anyVersion)).IsStatus(204);
+        (await Editor.Delete($"/v1/updates/{draft.GetProperty("id")}", IfMatch.Any)).IsStatus(204);
         if (isDuplicate)
         {
             // Like an import of an earlier release, the first does not record this address.
@@ -355,7 +355,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     {
         await Bring('S');
         var path = await PathOf("Bål");
-        (await Editor.Patch(path, new { texts = Texts("Anonym") }, anyVersion)).IsStatus(200);
+        (await Editor.Patch(path, new { texts = Texts("Anonym") }, IfMatch.Any)).IsStatus(200);
         await Bring('M');
         (await Editor.Post($"{path}/redactions", new { revision = 1, reason = "Navn" })).IsStatus(200);
 

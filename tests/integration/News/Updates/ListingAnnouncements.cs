@@ -20,22 +20,14 @@ public class ListingAnnouncements(RunningGateway gateway)
             var title = on.Name("Nytt kjøkken");
             var story = await on.Operator.Post(
                 "/v1/updates",
-                new
-                {
+                ExampleItems.Update(
                     owner,
-                    publish = true,
-                    networks = new[] { network.Id },
-                    topics = new[] { "hope" },
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title,
-                            body = "Velkommen.",
-                        },
-                    },
-                }
+                    title,
+                    body: "Velkommen.",
+                    networks: [network.Id],
+                    topics: ["hope"],
+                    publish: true
+                )
             );
             var year = story.IsStatus(201).Text("published")[..4];
             var dinners = await Task.WhenAll(
@@ -82,7 +74,7 @@ public class ListingAnnouncements(RunningGateway gateway)
             Assert.Empty(await Naming(activity, on.Public, outputs));
             Assert.Empty(await Naming(activity, on.Operator, outputs));
 
-            (await on.Operator.Patch($"/v1/activities/{activity}", new { listed = true }, AnyVersion)).IsStatus(200);
+            (await on.Operator.Patch($"/v1/activities/{activity}", new { listed = true }, IfMatch.Any)).IsStatus(200);
             outputs = Outputs(owner, await Delivered(on, ActivityAnnouncement.IdFor(new(activity), 1).Value));
             Assert.Equal(outputs, await Naming(activity, on.Public, outputs));
         });
@@ -99,7 +91,7 @@ public class ListingAnnouncements(RunningGateway gateway)
             using var reader = await Visitor.For(on, owner);
             await reader.Open($"/nyheter?senter={owner}");
             await reader.Follow("Kronikk: Ettervern");
-            Assert.Contains("fire uker", reader.Text, StringComparison.Ordinal);
+            reader.Shows("fire uker");
         });
 
     private static string[] Outputs(string owner, string update) =>

@@ -61,18 +61,7 @@ public class LookingBackAtRevisions(RunningGateway gateway)
         {
             reply = await editor.Patch(
                 path,
-                new
-                {
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = $"Nytt {i}",
-                            body = $"**Tekst** {i}",
-                        },
-                    },
-                },
+                new { texts = ExampleItems.InBokmal($"Nytt {i}", $"**Tekst** {i}") },
                 ("If-Match", reply.Tag!)
             );
             Assert.Equal(200, reply.Status);

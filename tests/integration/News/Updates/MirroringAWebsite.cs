@@ -3,6 +3,7 @@ using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Files;
 using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Keys.Desk;
 using NetworkBackend.Tests.Pictures;
 using NetworkBackend.Tests.Selections;
 using NetworkBackend.Tests.Silo;
@@ -13,7 +14,6 @@ namespace NetworkBackend.Tests.Updates;
 [Collection("desk")]
 public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
     private string centre = "";
     private Client program = null!;
 
@@ -73,8 +73,8 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         var acted = await (
             action switch
             {
-                "edit" => gateway.Operator.Patch(update, new { texts = Texts("Rettet") }, anyVersion),
-                "withdraw" => gateway.Operator.Post($"{update}/withdraw", new { reason = "Etter ønske" }, anyVersion),
+                "edit" => gateway.Operator.Patch(update, new { texts = Texts("Rettet") }, IfMatch.Any),
+                "withdraw" => gateway.Operator.Post($"{update}/withdraw", new { reason = "Etter ønske" }, IfMatch.Any),
                 _ => gateway.Operator.Post($"{update}/redactions", new { revision = 1, reason = "Etter ønske" }),
             }
         );
@@ -302,37 +302,29 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
             ("tekst-nb", "Tekst."),
             ("opprinnelig-dato", "2099-05-17")
         );
-        Assert.Contains("mellom 1990 og i dag", editor.Text, StringComparison.Ordinal);
+        editor.Shows("mellom 1990 og i dag");
         await editor.Press(
             "Publiser",
             ("opprinnelig-dato", "2021-05-17"),
             ("opprinnelig-adresse", "avisa.example/tur")
         );
         await editor.Press("Lagre endringen", ("tittel-nb", "Lang tur"));
-        var update = $"/v1/updates/{editor.Address.Split('/', '?')[4]}";
+        var update = $"/v1/updates/{editor.CurrentId}";
 
         Assert.Equal(["I dag", "Lang tur"], await Titles());
         await editor.Follow("Vis på nettstedet");
         Assert.Matches("(?s)mai.2021.*avisa.example", editor.Text);
-        (await program.Patch(update, new { originalDate = "2021-10-31T02:30" }, anyVersion)).IsProblem(
+        (await program.Patch(update, new { originalDate = "2021-10-31T02:30" }, IfMatch.Any)).IsProblem(
             409,
             "update.original_date_fixed"
         );
-        (await program.Patch(update, new { originalUrl = "javascript:x" }, anyVersion)).IsProblem(
+        (await program.Patch(update, new { originalUrl = "javascript:x" }, IfMatch.Any)).IsProblem(
             422,
             "update.original_url"
         );
     }
 
-    private static object[] Texts(string title) =>
-        [
-            new
-            {
-                language = "nb",
-                title,
-                body = "Tekst.",
-            },
-        ];
+    private static object[] Texts(string title) => ExampleItems.InBokmal(title, "Tekst.");
 
     private Task<Reply> Send(string title, string id = "17", string date = "2021-05-17") =>
         program.Put(

@@ -50,21 +50,7 @@ public class PostingInANetwork(RunningGateway gateway)
         (await editor.Post("/v1/updates", In(network, centre))).IsProblem(409, "network.closed");
     }
 
-    private static object In(string network, string owner) =>
-        new
-        {
-            owner,
-            texts = new[]
-            {
-                new
-                {
-                    language = "nb",
-                    title = "Nytt",
-                    body = "Tekst.",
-                },
-            },
-            networks = new[] { network },
-        };
+    private static object In(string network, string owner) => ExampleItems.Update(owner, networks: [network]);
 
     private async Task Join(string network, string centre)
     {

@@ -45,15 +45,7 @@ public class PublishingInOneRequest(RunningGateway gateway)
                 owner,
                 publish = true,
                 publishAt = "2099-01-01T09:00",
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Nytt",
-                        body = "",
-                    },
-                },
+                texts = ExampleItems.InBokmal("Nytt", ""),
             }
         );
 
@@ -62,19 +54,5 @@ public class PublishingInOneRequest(RunningGateway gateway)
     }
 
     private static object Written(string owner, params string[] inviteCentres) =>
-        new
-        {
-            owner,
-            inviteCentres,
-            publish = true,
-            texts = new[]
-            {
-                new
-                {
-                    language = "nb",
-                    title = "Nytt",
-                    body = "Tekst.",
-                },
-            },
-        };
+        ExampleItems.Update(owner, inviteCentres: inviteCentres, publish: true);
 }

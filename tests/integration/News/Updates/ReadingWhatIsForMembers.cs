@@ -156,25 +156,10 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
         var editor = await gateway.KeyFor(owner, "editor");
         await Join(network, owner);
         await Join(other, owner);
-        (
-            await editor.Post(
-                "/v1/updates",
-                new
-                {
-                    owner,
-                    audience = "members",
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Nytt",
-                            body = "",
-                        },
-                    },
-                }
-            )
-        ).IsProblem(422, "update.members_of_nothing");
+        (await editor.Post("/v1/updates", ExampleItems.Update(owner, body: "", audience: "members"))).IsProblem(
+            422,
+            "update.members_of_nothing"
+        );
 
         var draft = await editor.Post("/v1/updates", For(network, owner, "members"));
         var there = $"/v1/updates/{draft.Text("id")}";
@@ -225,24 +210,16 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
     }
 
     private static object For(string network, string owner, string audience, params string[] invite) =>
-        new
-        {
+        ExampleItems.Update(
             owner,
+            "Innad",
+            body: "For medlemmene.",
             audience,
-            texts = new[]
-            {
-                new
-                {
-                    language = "nb",
-                    title = "Innad",
-                    body = "For medlemmene.",
-                },
-            },
-            networks = new[] { network },
-            topics = new[] { "hope" },
-            tags = new[] { "inne" },
-            inviteCentres = invite,
-        };
+            networks: [network],
+            inviteCentres: invite,
+            topics: ["hope"],
+            tags: ["inne"]
+        );
 
     private static async Task<Reply> Publish(Client editor, object update)
     {

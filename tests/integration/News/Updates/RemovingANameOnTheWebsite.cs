@@ -44,7 +44,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         Assert.Contains(name, await Read(Editor, $"{path}/revisions/1"), StringComparison.Ordinal);
 
         using var staff = await FindEarlierVersion();
-        Assert.Contains("ikke offentlige", staff.Text, StringComparison.Ordinal);
+        staff.Shows("ikke offentlige");
         await staff.Press("Slett alle for godt");
 
         await AssertErased(staff);
@@ -77,7 +77,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         if (isPublished)
         {
             var id = Assert.Single((await Editor.Get($"/v1/updates?centre={Centre}")).Items).GetProperty("id");
-            (await Editor.Post($"/v1/updates/{id}/publish", null, ("If-Match", "*"))).IsStatus(200);
+            (await Editor.Post($"/v1/updates/{id}/publish", null, IfMatch.Any)).IsStatus(200);
         }
 
         using var staff = await FindEarlierVersion();
@@ -116,15 +116,13 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         var post = new { texts = Texts(Anonymous), inviteCentres = new[] { partner } };
         var id = (await Editor.Put($"/v1/external-updates/{Centre}/1", post)).IsStatus(200).Text("id");
         var key = await Gateway.KeyFor(partner, "editor");
-        (await key.Post($"/v1/updates/{id}/consents/{partner}", new { answer = "accept" }, ("If-Match", "*"))).IsStatus(
-            200
-        );
+        (await key.Post($"/v1/updates/{id}/consents/{partner}", new { answer = "accept" }, IfMatch.Any)).IsStatus(200);
         using var staff = await Visitor.For(Gateway, partner);
 
         await staff.Open($"/desk/{partner}/saker?sok={Anonymous}");
-        Assert.Contains("Veien tilbake", staff.Text, StringComparison.Ordinal);
+        staff.Shows("Veien tilbake");
         await staff.Open($"/desk/{partner}/saker?sok={name}");
-        Assert.Contains("Vi fant ingen saker", staff.Text, StringComparison.Ordinal);
+        staff.Shows("Vi fant ingen saker");
     }
 
     [Fact, Trait("Size", "rest")]
@@ -153,15 +151,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
 
     private static string StoryOf(string person) => $"Her forteller {person} om tiden med rus.";
 
-    private static object[] Texts(string person) =>
-        [
-            new
-            {
-                language = "nb",
-                title = "Veien tilbake",
-                body = StoryOf(person),
-            },
-        ];
+    private static object[] Texts(string person) => ExampleItems.InBokmal("Veien tilbake", StoryOf(person));
 
     private static async Task<string> Read(Client client, params string[] paths)
     {
@@ -209,7 +199,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
     {
         var staff = await Visitor.For(Gateway, Centre);
         await Search(staff);
-        Assert.Contains("Funnet i en tidligere versjon", staff.Text, StringComparison.Ordinal);
+        staff.Shows("Funnet i en tidligere versjon");
         await staff.Open(staff.Page.QuerySelector("ul.found a")!.GetAttribute("href")!);
         return staff;
     }
@@ -217,7 +207,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
     private async Task AssertErased(Visitor staff)
     {
         await Search(staff);
-        Assert.Contains("Vi fant ingen saker", staff.Text, StringComparison.Ordinal);
+        staff.Shows("Vi fant ingen saker");
         var tables = await EveryTable.Contents(Gateway.Services.GetRequiredService<IDatabase>());
         Assert.Empty(tables.Where(it => it.Text.Contains(name, StringComparison.Ordinal)).Select(it => it.Item1));
     }

@@ -73,14 +73,6 @@ public class SchedulingAPublication(RunningGateway gateway)
         {
             owner,
             publishAt,
-            texts = new[]
-            {
-                new
-                {
-                    language = "nb",
-                    title = "Senere",
-                    body = "",
-                },
-            },
+            texts = ExampleItems.InBokmal("Senere", ""),
         };
 }

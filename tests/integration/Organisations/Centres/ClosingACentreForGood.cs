@@ -1,6 +1,7 @@
 using System.Text.Json;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.UnsavedTexts.Desk;
 
 namespace NetworkBackend.Tests.Centres;
 
@@ -15,12 +16,10 @@ public class ClosingACentreForGood(RunningGateway gateway)
         var (centre, successor) = (await gateway.Centre(), await gateway.Centre());
         var editor = await gateway.KeyFor(centre, "editor");
         var update = (await editor.Post("/v1/updates", Update(centre, "Siste sommerfest"))).IsStatus(201).Text("id");
-        (await editor.Post($"/v1/updates/{update}/publish", null, ("If-Match", "*"))).IsStatus(200);
+        (await editor.Post($"/v1/updates/{update}/publish", null, IfMatch.Any)).IsStatus(200);
         Assert.Contains($"/sentre/{centre}\"", await Html("/sentre"), StringComparison.Ordinal);
 
-        (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { successor }, ("If-Match", "*"))).IsStatus(
-            200
-        );
+        (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { successor }, IfMatch.Any)).IsStatus(200);
 
         await Waiting.Until(async () =>
             !(await Html("/sentre")).Contains($"/sentre/{centre}\"", StringComparison.Ordinal)
@@ -37,7 +36,7 @@ public class ClosingACentreForGood(RunningGateway gateway)
             (await editor.Post("/v1/updates", Update(centre, "Ny"))).IsStatus(409).Text("code")
         );
 
-        (await gateway.Operator.Post($"/v1/centres/{centre}/reopen", null, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/centres/{centre}/reopen", null, IfMatch.Any)).IsStatus(200);
         Assert.Contains(centre, await Centres(""));
         await Waiting.Until(async () =>
             !(await Html($"/sentre/{centre}")).Contains("finnes ikke lenger", StringComparison.Ordinal)
@@ -48,34 +47,14 @@ public class ClosingACentreForGood(RunningGateway gateway)
     public async Task keeps_it_from_beginning_and_joining_anything()
     {
         var (closed, other, network) = (await gateway.Centre(), await gateway.Centre(), await gateway.Network());
-        var (former, editor, any) = (
-            await gateway.PersonFor(closed, "leader"),
-            await gateway.KeyFor(other, "leader"),
-            ("If-Match", "*")
-        );
+        var former = await gateway.PersonFor(closed, "leader");
+        var editor = await gateway.KeyFor(other, "leader");
         var tomorrow = TestClock.Now.AddDays(1);
         object Course(string owner, params string[] organisers) =>
-            new
-            {
-                owner,
-                organisers,
-                kind = "course",
-                title = "Kurs",
-                format = "digital",
-                starts = tomorrow,
-                ends = tomorrow.AddHours(1),
-                pools = new { digital = new { } },
-            };
+            ExampleItems.Activity(owner, tomorrow, tomorrow.AddHours(1), format: "digital", organisers: organisers);
         async Task<string> Made(Client by, string path, object body) =>
             $"{path}/{(await by.Post(path, body)).IsStatus(201).Text("id")}";
-        object Hearing(string owner) =>
-            new
-            {
-                owner,
-                title = gateway.Name("NOU"),
-                issuer = "Departementet",
-                deadline = "2099-03-01T12:00",
-            };
+        object Hearing(string owner) => ExampleItems.Consultation(owner, gateway.Name("NOU"));
         var (invitedTo, alone) = (
             await Made(editor, "/v1/activities", Course(other, closed)),
             await Made(editor, "/v1/activities", Course(other))
@@ -90,14 +69,14 @@ public class ClosingACentreForGood(RunningGateway gateway)
             await Made(editor, "/v1/consultations", Hearing(other))
         );
         (await editor.Post($"{hearing}/open", null)).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/centres/{closed}/close", new { }, any)).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/centres/{closed}/close", new { }, IfMatch.Any)).IsStatus(200);
 
         var partners = new[] { new { id = closed, role = "co-organiser" } };
         Assert.All(
             new[]
             {
                 await editor.Post("/v1/activities", Course(other, closed)),
-                await editor.Patch(alone, new { organisers = new[] { closed } }, any),
+                await editor.Patch(alone, new { organisers = new[] { closed } }, IfMatch.Any),
                 await editor.Patch(
                     alone,
                     new
@@ -109,14 +88,14 @@ public class ClosingACentreForGood(RunningGateway gateway)
                             partners,
                         },
                     },
-                    any
+                    IfMatch.Any
                 ),
                 await former.Post($"{invitedTo}/organisers/{closed}/accept", null),
-                await former.Post($"{proposal}/confirm", null, any),
+                await former.Post($"{proposal}/confirm", null, IfMatch.Any),
                 await editor.Post("/v1/updates", RunningGateway.Drafted(other, invite: [closed])),
-                await editor.Patch(ownNews, new { inviteCentres = new[] { closed } }, any),
+                await editor.Patch(ownNews, new { inviteCentres = new[] { closed } }, IfMatch.Any),
                 await former.Post($"{news}/consents/{closed}", new { answer = "accept" }),
-                await former.Post($"{draft}/publish", null, any),
+                await former.Post($"{draft}/publish", null, IfMatch.Any),
                 await former.Post("/v1/consultations", Hearing(closed)),
                 await editor.Post(
                     $"{hearing}/response",
@@ -134,7 +113,9 @@ public class ClosingACentreForGood(RunningGateway gateway)
         );
 
         // What it has can be changed and left.
-        (await editor.Patch(invitedTo, new { organisers = new[] { closed }, welcome = "Anne" }, any)).IsStatus(200);
+        (await editor.Patch(invitedTo, new { organisers = new[] { closed }, welcome = "Anne" }, IfMatch.Any)).IsStatus(
+            200
+        );
         (await former.Post($"{invitedTo}/organisers/{closed}/leave", null)).IsStatus(200);
         (await former.Post($"{news}/consents/{closed}", new { answer = "decline" })).IsStatus(200);
     }
@@ -142,7 +123,8 @@ public class ClosingACentreForGood(RunningGateway gateway)
     [Fact]
     public async Task takes_it_off_a_proposal_that_it_had_accepted_before_people_can_sign_up()
     {
-        var (closed, owner, any) = (await gateway.Centre(), await gateway.Centre(), ("If-Match", "*"));
+        var closed = await gateway.Centre();
+        var owner = await gateway.Centre();
         var (former, editor, tomorrow) = (
             await gateway.KeyFor(closed, "editor"),
             await gateway.KeyFor(owner, "editor"),
@@ -150,23 +132,13 @@ public class ClosingACentreForGood(RunningGateway gateway)
         );
         var proposed = await editor.Post(
             "/v1/activities",
-            new
-            {
-                owner,
-                organisers = new[] { closed },
-                kind = "course",
-                title = "Kurs",
-                format = "digital",
-                starts = tomorrow,
-                ends = tomorrow.AddHours(1),
-                pools = new { digital = new { } },
-            }
+            ExampleItems.Activity(owner, tomorrow, tomorrow.AddHours(1), format: "digital", organisers: [closed])
         );
         var there = $"/v1/activities/{proposed.Text("id")}";
         (await former.Post($"{there}/organisers/{closed}/accept", null)).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/centres/{closed}/close", new { }, any)).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/centres/{closed}/close", new { }, IfMatch.Any)).IsStatus(200);
 
-        (await editor.Post($"{there}/confirm", null, any)).IsStatus(200);
+        (await editor.Post($"{there}/confirm", null, IfMatch.Any)).IsStatus(200);
 
         (await former.Get($"{there}/registrations")).IsProblem(403, "registration.not_organiser");
     }
@@ -185,15 +157,7 @@ public class ClosingACentreForGood(RunningGateway gateway)
                     kind = "open-group",
                     publish = true,
                     access = "walk-in",
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Kaffe",
-                            body = "Kom innom.",
-                        },
-                    },
+                    texts = ExampleItems.InBokmal("Kaffe", "Kom innom."),
                     times = new[]
                     {
                         new
@@ -207,41 +171,29 @@ public class ClosingACentreForGood(RunningGateway gateway)
             )
         ).IsStatus(201).Text("id");
 
-        var refused = await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, ("If-Match", "*"));
+        var refused = await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, IfMatch.Any);
 
         Assert.Equal("centre.expects_people", refused.IsStatus(409).Text("code"));
-        (await editor.Post($"/v1/offerings/{offering}/end", null, ("If-Match", "*"))).IsStatus(200);
+        (await editor.Post($"/v1/offerings/{offering}/end", null, IfMatch.Any)).IsStatus(200);
         var tomorrow = TestClock.Now.AddDays(1);
         var activity = (
-            await editor.Post(
-                "/v1/activities",
-                new
-                {
-                    owner = centre,
-                    kind = "course",
-                    title = "Kurs",
-                    format = "physical",
-                    starts = tomorrow,
-                    ends = tomorrow.AddHours(1),
-                    pools = new { physical = new { capacity = 5 } },
-                }
-            )
-        ).IsStatus(201).Text("id");
-        (await editor.Post($"/v1/activities/{activity}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(
-            200
-        );
-        (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, ("If-Match", "*"))).IsStatus(409);
+            await editor.Post("/v1/activities", ExampleItems.Activity(centre, tomorrow, tomorrow.AddHours(1), seats: 5))
+        )
+            .IsStatus(201)
+            .Text("id");
+        (await editor.Post($"/v1/activities/{activity}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, IfMatch.Any)).IsStatus(409);
         (
             await editor.Post(
                 $"/v1/activities/{activity}/shape",
                 new { to = "cancelled", reason = "Senteret legges ned" },
-                ("If-Match", "*")
+                IfMatch.Any
             )
         ).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, IfMatch.Any)).IsStatus(200);
         Assert.Equal(
             "centre.closed",
-            (await editor.Post($"/v1/offerings/{offering}/publish", null, ("If-Match", "*"))).IsStatus(409).Text("code")
+            (await editor.Post($"/v1/offerings/{offering}/publish", null, IfMatch.Any)).IsStatus(409).Text("code")
         );
     }
 
@@ -274,13 +226,13 @@ public class ClosingACentreForGood(RunningGateway gateway)
         Assert.Equal($"{proposed}-sen", Typist.ValueOf(visitor, "adresse"));
 
         await visitor.Press("Legg til", ("adresse", $"{proposed}-senter"));
-        Assert.EndsWith($"/desk/{proposed}-senter/kolleger", visitor.Address.Split('?')[0], StringComparison.Ordinal);
+        Assert.EndsWith($"/desk/{proposed}-senter/kolleger", visitor.Path, StringComparison.Ordinal);
 
         await visitor.Open("/drift");
-        Assert.DoesNotContain("Legg ned senteret", visitor.Text, StringComparison.Ordinal);
+        visitor.ShowsNo("Legg ned senteret");
         await visitor.Follow(name);
         await visitor.Press("Legg ned senteret");
-        Assert.Contains("Nedlagte sentre", visitor.Text, StringComparison.Ordinal);
+        visitor.Shows("Nedlagte sentre");
         Assert.DoesNotContain($"{proposed}-senter", await Centres(""));
 
         await visitor.Open($"/drift?legg-ned={proposed}-senter");
@@ -289,19 +241,7 @@ public class ClosingACentreForGood(RunningGateway gateway)
     }
 
     private static object Update(string owner, string title) =>
-        new
-        {
-            owner,
-            texts = new[]
-            {
-                new
-                {
-                    language = "nb",
-                    title,
-                    body = "Takk for alt.",
-                },
-            },
-        };
+        ExampleItems.Update(owner, title, body: "Takk for alt.");
 
     private async Task<string> Html(string path) => await gateway.Public.Http.GetStringAsync(path);
 

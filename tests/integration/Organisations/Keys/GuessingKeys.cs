@@ -15,10 +15,10 @@ public class GuessedGateway : RunningGateway
     internal IList<string> LookedUp { get; } = [];
 
     protected override void Add(IServiceCollection services) =>
-        services.AddSingleton(it => new Credentials(
-            Counting.Of(it.GetRequiredService<IGrainFactory>(), LookedUp),
-            it.GetRequiredService<TokenReader>(),
-            it.GetRequiredService<ApiOperations>()
+        services.AddSingleton(provider => new Credentials(
+            Counting.Of(provider.GetRequiredService<IGrainFactory>(), LookedUp),
+            provider.GetRequiredService<TokenReader>(),
+            provider.GetRequiredService<ApiOperations>()
         ));
 }
 

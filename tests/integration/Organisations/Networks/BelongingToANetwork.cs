@@ -1,9 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Running;
-using static NetworkBackend.Tests.Networks.SmallNetwork;
 
 namespace NetworkBackend.Tests.Networks;
 
@@ -21,17 +19,17 @@ public class BelongingToANetwork(RunningGateway gateway)
             new { member = network.Centre, role = "member" },
         };
         (await gateway.Operator.Put($"{network.Path}/members:sync", new { members })).IsStatus(200);
-        var seminar = ExampleItems.Activity(network.Member, network.Id);
+        var seminar = ExampleItems.Seminar(network.Member, network.Id);
         (await network.Municipality.Post("/v1/activities", seminar)).IsStatus(201);
 
-        (await gateway.Operator.Patch(network.Path, new { to = "2020-01-01" }, AnyVersion)).IsStatus(200);
+        (await gateway.Operator.Patch(network.Path, new { to = "2020-01-01" }, IfMatch.Any)).IsStatus(200);
 
         (await network.Municipality.Post("/v1/activities", seminar)).IsStatus(403);
         (await network.Coordinator.Post("/v1/updates", network.Update(network.Centre))).IsProblem(
             409,
             "network.closed"
         );
-        var ofCentre = ExampleItems.Activity(network.Centre, network.Id);
+        var ofCentre = ExampleItems.Seminar(network.Centre, network.Id);
         (await network.Coordinator.Post("/v1/activities", ofCentre)).IsProblem(403, "network.not_a_member");
         using var editor = await Visitor.For(gateway, network.Member);
         await editor.Follow("Skriv en sak");
@@ -44,8 +42,8 @@ public class BelongingToANetwork(RunningGateway gateway)
     {
         var network = await SmallNetwork.Start(gateway);
         var centre = network.Coordinator;
-        var id = (await centre.Post("/v1/activities", ExampleItems.Activity(network.Centre, network.Id))).Text("id");
-        (await centre.Post($"/v1/activities/{id}/confirm", null, AnyVersion)).IsStatus(200);
+        var id = (await centre.Post("/v1/activities", ExampleItems.Seminar(network.Centre, network.Id))).Text("id");
+        (await centre.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
         if (!belongs)
         {
             (await centre.Post($"{network.Path}/members/{network.Centre}/leave", null)).IsStatus(200);
@@ -55,8 +53,8 @@ public class BelongingToANetwork(RunningGateway gateway)
         await editor.Open($"/desk/{network.Centre}/aktiviteter/{id}/referat");
         await editor.Press("Lagre", ("tittel-tekst", "Referat"), ("tekst-tekst", "Vi møttes."));
         await editor.Press("Lag en sak av teksten");
-        var news = await centre.Get($"/v1/updates/{editor.Address.Split('?')[0].Split('/')[^1]}");
-        Caller by = new(null, new(network.Centre), Role.Editor, [], null);
+        var news = await centre.Get($"/v1/updates/{editor.CurrentId}");
+        var by = TestCaller.Editor(new(network.Centre));
         ActivityAgain again = new(new(TestClock.Now.AddDays(9), null), null, new(network.Centre));
         var copy = await gateway
             .Services.GetRequiredService<IGrainFactory>()
@@ -65,7 +63,7 @@ public class BelongingToANetwork(RunningGateway gateway)
 
         Assert.Equal(belongs ? 1 : 0, news.IsStatus(200).Json.GetProperty("networks").GetArrayLength());
         Assert.Equal(belongs ? network.Id : null, copy.Value!.Profile.Network?.Value);
-        (await centre.Patch($"/v1/activities/{id}", new { title = "Rettet" }, AnyVersion)).IsStatus(200);
+        (await centre.Patch($"/v1/activities/{id}", new { title = "Rettet" }, IfMatch.Any)).IsStatus(200);
     }
 
     [Fact]
@@ -135,7 +133,7 @@ public class BelongingToANetwork(RunningGateway gateway)
 
         foreach (var name in new[] { network.Member, network.Id.ToUpperInvariant() })
         {
-            var renamed = await network.Coordinator.Patch($"/v1/centres/{network.Centre}", new { name }, AnyVersion);
+            var renamed = await network.Coordinator.Patch($"/v1/centres/{network.Centre}", new { name }, IfMatch.Any);
             renamed.IsProblem(409, "member.name_taken");
         }
     }

@@ -1,3 +1,4 @@
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Restores;
 using NetworkBackend.Tests.Storage;
 
@@ -20,7 +21,7 @@ public class HavingManyNetworks
         }
 
         var editor = await server.Gateway.KeyFor(centre, "editor");
-        var page = new { texts = RestartedServer.InBokmal("Historien", "Slik begynte det.") };
+        var page = new { texts = ExampleItems.InBokmal("Historien", "Slik begynte det.") };
 
         (await editor.Put("/v1/pages/historien", page, SmallNetwork.IsNew)).IsStatus(201);
     }

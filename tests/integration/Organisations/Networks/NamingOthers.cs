@@ -1,11 +1,11 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Tests.Consultations.Desk;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Restores;
 using NetworkBackend.Tests.Storage;
 using NetworkBackend.Waiting;
-using static NetworkBackend.Tests.Networks.SmallNetwork;
 
 namespace NetworkBackend.Tests.Networks;
 
@@ -154,20 +154,20 @@ public class NamingOthers(RunningGateway gateway)
         var naming = way.Patch!(item.NamedId);
 
         // An outsider is refused, an operator is not, and a network that the item has is not checked again.
-        Assert.True((await item.Editor.Patch(item.Path, naming, AnyVersion)).Status is 403 or 422);
-        (await gateway.Operator.Patch(item.Path, naming, AnyVersion)).IsStatus(200);
-        (await item.Editor.Patch(item.Path, naming, AnyVersion)).IsStatus(200);
+        Assert.True((await item.Editor.Patch(item.Path, naming, IfMatch.Any)).Status is 403 or 422);
+        (await gateway.Operator.Patch(item.Path, naming, IfMatch.Any)).IsStatus(200);
+        (await item.Editor.Patch(item.Path, naming, IfMatch.Any)).IsStatus(200);
 
         await Remove(item);
         using var owner = await Visitor.For(gateway, item.Owner);
-        Assert.Contains(Reason, owner.Text, StringComparison.Ordinal);
+        owner.Shows(Reason);
         Assert.True(await IsReasonStored(item));
         await owner.Press("Greit, slett begrunnelsen");
 
-        Assert.DoesNotContain("Tatt ut", owner.Text, StringComparison.Ordinal);
+        owner.ShowsNo("Tatt ut");
         Assert.DoesNotContain("i nord", (await item.Editor.Get(item.Path)).Json.ToString(), StringComparison.Ordinal);
         Assert.False(await IsReasonStored(item));
-        (await gateway.Operator.Patch(item.Path, naming, AnyVersion)).IsProblem(409, "network.removed");
+        (await gateway.Operator.Patch(item.Path, naming, IfMatch.Any)).IsProblem(409, "network.removed");
     }
 
     [PostgresFact, Trait("Size", "long")]
@@ -217,7 +217,7 @@ public class NamingOthers(RunningGateway gateway)
     {
         if (way.Patch is { } patch)
         {
-            (await item.Editor.Patch(item.Path, patch(item.NamedId), AnyVersion)).IsStatus(200);
+            (await item.Editor.Patch(item.Path, patch(item.NamedId), IfMatch.Any)).IsStatus(200);
             return;
         }
 
@@ -279,7 +279,7 @@ public class NamingOthers(RunningGateway gateway)
         Item item = new(way.Kind, id, owner, editor, network, way.Named);
         if (way.Kind == "activities")
         {
-            (await editor.Post($"{item.Path}/confirm", null, AnyVersion)).IsStatus(200);
+            (await editor.Post($"{item.Path}/confirm", null, IfMatch.Any)).IsStatus(200);
         }
         else if (way.Kind == "consultations")
         {

@@ -12,9 +12,7 @@ public class PublishingAsAMember(RunningGateway gateway)
         var id = await Publish(network);
         var path = $"/v1/updates/{id}";
 
-        (
-            await network.Coordinator.Patch(network.Path, new { membersPublish = false }, SmallNetwork.AnyVersion)
-        ).IsStatus(200);
+        (await network.Coordinator.Patch(network.Path, new { membersPublish = false }, IfMatch.Any)).IsStatus(200);
         (await network.Municipality.Post("/v1/updates", network.Update(network.Member))).IsProblem(
             403,
             "network.centres_only"
@@ -25,12 +23,11 @@ public class PublishingAsAMember(RunningGateway gateway)
             "update.not_a_member"
         );
 
-        (await network.Municipality.Patch(path, new { tags = new[] { "rettet" } }, SmallNetwork.AnyVersion)).IsStatus(
-            200
+        (await network.Municipality.Patch(path, new { tags = new[] { "rettet" } }, IfMatch.Any)).IsStatus(200);
+        (await network.Municipality.Patch(path, new { networks = Array.Empty<string>() }, IfMatch.Any)).IsProblem(
+            422,
+            "update.owner_not_a_centre"
         );
-        (
-            await network.Municipality.Patch(path, new { networks = Array.Empty<string>() }, SmallNetwork.AnyVersion)
-        ).IsProblem(422, "update.owner_not_a_centre");
         await Expect(id, isListed: true, $"/v1/feeds/networks/{network.Id}");
     }
 
@@ -68,7 +65,7 @@ public class PublishingAsAMember(RunningGateway gateway)
             await network.Municipality.Patch(
                 $"/v1/updates/{id}",
                 new { inviteCentres = new[] { network.Centre } },
-                SmallNetwork.AnyVersion
+                IfMatch.Any
             )
         ).IsStatus(200);
         (await network.Coordinator.Post(consent, new { answer = "accept" })).IsStatus(200);
@@ -86,16 +83,13 @@ public class PublishingAsAMember(RunningGateway gateway)
         var network = await SmallNetwork.Start(gateway);
         var path =
             $"/v1/updates/{(await network.Coordinator.Post("/v1/updates", network.Update(network.Centre))).Text("id")}";
-        (
-            await network.Coordinator.Patch(path, new { inviteMembers = new[] { "ingen" } }, SmallNetwork.AnyVersion)
-        ).IsProblem(422, "member.unknown");
-        (
-            await network.Coordinator.Patch(
-                path,
-                new { inviteMembers = new[] { network.Member } },
-                SmallNetwork.AnyVersion
-            )
-        ).IsStatus(200);
+        (await network.Coordinator.Patch(path, new { inviteMembers = new[] { "ingen" } }, IfMatch.Any)).IsProblem(
+            422,
+            "member.unknown"
+        );
+        (await network.Coordinator.Patch(path, new { inviteMembers = new[] { network.Member } }, IfMatch.Any)).IsStatus(
+            200
+        );
         Assert.Empty((await gateway.Public.Get(path)).Json.GetProperty("members").EnumerateArray());
         (await network.Municipality.Post($"{path}/consents/{network.Member}", new { answer = "accept" })).IsStatus(200);
         await Publish(network);
@@ -135,9 +129,10 @@ public class PublishingAsAMember(RunningGateway gateway)
             it.GetProperty("type").GetString() == "network.removed"
         );
         await Expect(id, isListed: false, $"/v1/feeds/networks/{network.Id}", $"/v1/feeds/all?network={network.Id}");
-        (
-            await client.Patch($"/v1/updates/{id}", new { networks = new[] { network.Id } }, SmallNetwork.AnyVersion)
-        ).IsProblem(409, "network.removed");
+        (await client.Patch($"/v1/updates/{id}", new { networks = new[] { network.Id } }, IfMatch.Any)).IsProblem(
+            409,
+            "network.removed"
+        );
     }
 
     private static async Task<string> Publish(SmallNetwork network) =>

@@ -38,10 +38,11 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
 
         await SmallNetwork.Expect(gateway, id, isListed: false, lists);
         var path = $"/v1/offerings/{id}";
-        (
-            await network.Coordinator.Patch(path, new { shownIn = new[] { network.Id } }, SmallNetwork.AnyVersion)
-        ).IsProblem(409, "network.removed");
-        (await network.Coordinator.Patch(path, new { price = "20 kr" }, SmallNetwork.AnyVersion)).IsStatus(200);
+        (await network.Coordinator.Patch(path, new { shownIn = new[] { network.Id } }, IfMatch.Any)).IsProblem(
+            409,
+            "network.removed"
+        );
+        (await network.Coordinator.Patch(path, new { price = "20 kr" }, IfMatch.Any)).IsStatus(200);
         await Acknowledge(leader, network);
     }
 
@@ -71,7 +72,7 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
         var again = await network.Coordinator.Patch(
             $"/v1/consultations/{id}",
             new { network = network.Id },
-            SmallNetwork.AnyVersion
+            IfMatch.Any
         );
         again.IsProblem(409, "network.removed");
         await Acknowledge(leader, network);
@@ -89,9 +90,9 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
     private static async Task Acknowledge(Visitor owner, SmallNetwork network)
     {
         await owner.Open($"/desk/{network.Centre}");
-        Assert.Contains(Reason, owner.Text, StringComparison.Ordinal);
+        owner.Shows(Reason);
         await owner.Press("Greit, slett begrunnelsen");
-        Assert.DoesNotContain("Tatt ut", owner.Text, StringComparison.Ordinal);
+        owner.ShowsNo("Tatt ut");
     }
 
     /// <summary>A response that the centre and the member have signed.</summary>
@@ -99,14 +100,13 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
     {
         var lead = await gateway.PersonFor(network.Centre, "leader");
         var member = await gateway.PersonFor(network.Member, "leader");
-        var hearing = new
-        {
-            owner = network.Centre,
-            network = network.Id,
-            title = "Fylkesplan",
-            issuer = "Fylket",
-            deadline = "2098-06-01T12:00",
-        };
+        var hearing = ExampleItems.Consultation(
+            network.Centre,
+            "Fylkesplan",
+            issuer: "Fylket",
+            deadline: "2098-06-01T12:00",
+            network: network.Id
+        );
         var id = (await lead.Post("/v1/consultations", hearing)).IsStatus(201).Text("id");
         (await lead.Post($"/v1/consultations/{id}/open", null)).IsStatus(200);
 

@@ -55,7 +55,7 @@ public class ReportingOnANetwork(RunningGateway gateway)
         var put = await gateway.Operator.Put(
             $"/v1/members/{member}",
             new { kind = "education", name = member },
-            ("If-Match", "*")
+            IfMatch.Any
         );
         put.IsStatus(200);
 
@@ -76,21 +76,7 @@ public class ReportingOnANetwork(RunningGateway gateway)
         async Task<Reply> Draft(string audience = "public") =>
             await gateway.Operator.Post(
                 "/v1/updates",
-                new
-                {
-                    audience,
-                    owner = centre,
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Nytt",
-                            body = "T.",
-                        },
-                    },
-                    networks = new[] { network },
-                }
+                ExampleItems.Update(centre, body: "T.", audience: audience, networks: [network])
             );
         async Task<Reply> Publish(Reply reply) =>
             await gateway.Operator.Post($"/v1/updates/{reply.Text("id")}/publish", null, ("If-Match", reply.Tag!));
@@ -160,7 +146,7 @@ public class ReportingOnANetwork(RunningGateway gateway)
                 from = "2016-04-01",
                 to = "2017-12-31",
             },
-            ("If-Match", "*")
+            IfMatch.Any
         );
         var report = await gateway.Public.Get($"/v1/networks/{network}/report");
         Assert.Equal(("closed", "2017-12-31T23:00:00+00:00"), (report.Text("state"), report.Text("closedAt")));
@@ -202,14 +188,14 @@ public class ReportingOnANetwork(RunningGateway gateway)
 
     private async Task Sync(string network, params (string Member, string Role, string? Since)[] members)
     {
-        var list = members.Select(it =>
-            it.Since is null
-                ? (object)new { member = it.Member, role = it.Role }
+        var list = members.Select(entry =>
+            entry.Since is null
+                ? (object)new { member = entry.Member, role = entry.Role }
                 : new
                 {
-                    member = it.Member,
-                    role = it.Role,
-                    since = it.Since,
+                    member = entry.Member,
+                    role = entry.Role,
+                    since = entry.Since,
                 }
         );
         (await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members = list })).IsStatus(200);

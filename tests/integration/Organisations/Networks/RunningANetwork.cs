@@ -35,16 +35,14 @@ public class RunningANetwork(RunningGateway gateway)
         (await Rename(network.Municipality, network.Id.ToUpperInvariant())).IsStatus(200);
 
         Task<Reply> Rename(Client client, string name) =>
-            client.Patch($"/v1/members/{network.Member}", new { name }, SmallNetwork.AnyVersion);
+            client.Patch($"/v1/members/{network.Member}", new { name }, IfMatch.Any);
     }
 
     [Fact]
     public async Task keeps_new_fields_that_a_put_omits()
     {
         var network = await SmallNetwork.Start(gateway);
-        (await network.Coordinator.Patch(network.Path, new { contact = "Kari" }, SmallNetwork.AnyVersion)).IsStatus(
-            200
-        );
+        (await network.Coordinator.Patch(network.Path, new { contact = "Kari" }, IfMatch.Any)).IsStatus(200);
 
         var put = await network.Coordinator.Put(
             network.Path,
@@ -54,7 +52,7 @@ public class RunningANetwork(RunningGateway gateway)
                 name = network.Id,
                 goals = new[] { "Dele" },
             },
-            SmallNetwork.AnyVersion
+            IfMatch.Any
         );
 
         Assert.Equal("Kari", put.IsStatus(200).Text("contact"));
@@ -68,10 +66,10 @@ public class RunningANetwork(RunningGateway gateway)
         using var centre = await Visitor.For(gateway, network.Centre, "leader");
         using var member = await Visitor.For(gateway, network.Member, "leader");
         await centre.Follow(network.Id);
-        Assert.DoesNotContain("Gjør til", centre.Text, StringComparison.Ordinal);
+        centre.ShowsNo("Gjør til");
         await centre.Open(centre.Page.QuerySelector($"a[href*='medlem={network.Centre}']")!.GetAttribute("href")!);
         await centre.Press("Gjør til observatør");
-        Assert.Contains("må ha en koordinator", centre.Text, StringComparison.Ordinal);
+        centre.Shows("må ha en koordinator");
         await centre.Follow(network.Member);
         await centre.Press("Gjør til koordinator");
         await member.Follow(network.Id);
@@ -90,7 +88,7 @@ public class RunningANetwork(RunningGateway gateway)
         await applicant.Open($"/desk/{other}/nettverk/{network.Id}");
         await applicant.Press("Søk om å bli med");
         using var coordinator = await Visitor.For(gateway, network.Centre, "leader");
-        Assert.Contains("Noen søker om å bli med", coordinator.Text, StringComparison.Ordinal);
+        coordinator.Shows("Noen søker om å bli med");
         await coordinator.Follow(network.Id);
         await coordinator.Press("Ta dem med");
 
@@ -116,11 +114,11 @@ public class RunningANetwork(RunningGateway gateway)
         Assert.Equal("Internt referat", reader.Page.QuerySelector(".notices a")?.TextContent);
         await reader.Follow(network.Id);
         await reader.Follow("Internt referat");
-        Assert.Contains("Mellom oss.", reader.Text, StringComparison.Ordinal);
+        reader.Shows("Mellom oss.");
 
         await reader.Open($"/desk/{network.Member}/nettverk/{network.Id}");
         await reader.Press("Ja, gå ut");
-        Assert.DoesNotContain("Internt referat", reader.Text, StringComparison.Ordinal);
+        reader.ShowsNo("Internt referat");
         Assert.Empty((await gateway.Public.Get($"/v1/feeds/networks/{network.Id}")).Items);
     }
 }

@@ -19,7 +19,7 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
             $"/logg-inn?kode={await gateway.Services.GetRequiredService<FirstOperator>().Link(CancellationToken.None)}"
         );
         await admin.Press("Logg inn");
-        Assert.DoesNotContain("Demonettverket", admin.Text, StringComparison.Ordinal);
+        admin.ShowsNo("Demonettverket");
         await NameTheNetwork(admin);
 
         Assert.Equal("Legg til sentrene", NextStep(admin));
@@ -33,15 +33,11 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
         Assert.Equal("Ta den første sikkerhetskopien", NextStep(admin));
         await admin.Press("Vi tar kopier på en annen måte");
         Assert.Null(NextStep(admin));
-        Assert.Contains(
-            "Mangler første innlogging, telefonnummer, adresse og åpningstider",
-            admin.Text,
-            StringComparison.Ordinal
-        );
+        admin.Shows("Mangler første innlogging, telefonnummer, adresse og åpningstider");
 
         await PublishTogether(links);
         await admin.Open("/drift");
-        Assert.DoesNotContain("første innlogging", admin.Text, StringComparison.Ordinal);
+        admin.ShowsNo("første innlogging");
         await NameAContact(admin);
         await ManageAnotherNetwork(admin);
 
@@ -54,14 +50,14 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
     {
         using Visitor lockedOut = new(gateway.Public.Http.BaseAddress!);
         await lockedOut.Open("/logg-inn");
-        Assert.Contains(centres[0], lockedOut.Text, StringComparison.Ordinal);
+        lockedOut.Shows(centres[0]);
 
         await admin.Follow("Skriv hvem folk kan kontakte i nettverket. Ledere som ikke kommer inn, får se det.");
         await admin.Press("Lagre", ("kontakt", "Skriv til kari.nordmann@nettverket.example"));
         await admin.Open("/drift");
 
         await lockedOut.Open("/logg-inn");
-        Assert.Contains("kari.nordmann@nettverket.example", lockedOut.Text, StringComparison.Ordinal);
+        lockedOut.Shows("kari.nordmann@nettverket.example");
     }
 
     private static string? NextStep(Visitor admin) => admin.Page.QuerySelector("[aria-current=step] a")?.TextContent;
@@ -76,7 +72,7 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
 
         admin.Page = otherTab;
         await admin.Press("Legg til", ("navn", "Et annet navn"));
-        Assert.Contains("Nettverket heter allerede Åpne dører", admin.Text, StringComparison.Ordinal);
+        admin.Shows("Nettverket heter allerede Åpne dører");
         await admin.Follow("Drift av nettstedet");
     }
 
@@ -98,7 +94,7 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
     {
         await admin.Follow(NextStep(admin)!);
         await admin.Press("Lagre");
-        Assert.Contains("Kryss av for minst ett", admin.Text, StringComparison.Ordinal);
+        admin.Shows("Kryss av for minst ett");
         await admin.Press("Lagre", ("hvem", ids[0]));
         await admin.Press("Lagre", ("hvem", ids[1..]));
         var members = (await gateway.Public.Get("/v1/networks/apne-dorer/members")).Items;
@@ -125,7 +121,7 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
         }
 
         await writer.Open("/om");
-        Assert.Contains("Vi er fem sentre.", writer.Text, StringComparison.Ordinal);
+        writer.Shows("Vi er fem sentre.");
         foreach (var id in ids)
         {
             await Tests.Waiting.Until(async () =>
@@ -138,9 +134,9 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
     {
         await admin.Follow("Nytt nettverk");
         await admin.Press("Legg til", ("navn", "Fjorden"), ("slutt", "til våren"));
-        Assert.Contains("Velg en dato", admin.Text, StringComparison.Ordinal);
+        admin.Shows("Velg en dato");
         await admin.Press("Legg til", ("slutt", "2099-06-30"), ("adresse", "apne-dorer"));
-        Assert.Contains("finnes allerede", admin.Text, StringComparison.Ordinal);
+        admin.Shows("finnes allerede");
         await admin.Press("Legg til", ("adresse", "fjorden"));
         await admin.Press("Endre navnet", ("navn", "Fjordnettverket"));
         await admin.Press("Lagre", ("hvem", "tunet"));

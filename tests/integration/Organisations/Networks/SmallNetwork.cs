@@ -5,8 +5,6 @@ namespace NetworkBackend.Tests.Networks;
 /// <summary>A network that a centre has started and a member has joined, with a leader's key for each.</summary>
 internal sealed record SmallNetwork(string Id, string Centre, Client Coordinator, string Member, Client Municipality)
 {
-    public static (string, string) AnyVersion => ("If-Match", "*");
-
     public static (string, string) IsNew => ("If-None-Match", "*");
 
     public string Path => $"/v1/networks/{Id}";
@@ -41,24 +39,15 @@ internal sealed record SmallNetwork(string Id, string Centre, Client Coordinator
 
     /// <summary>A request that publishes an update, tagged with the network's id.</summary>
     public object Update(string owner, string audience = "public") =>
-        new
-        {
+        ExampleItems.Update(
             owner,
-            texts = new[]
-            {
-                new
-                {
-                    language = "nb",
-                    title = "Veileder",
-                    body = "Tekst.",
-                },
-            },
-            networks = new[] { Id },
-            topics = new[] { "hope" },
-            tags = new[] { Id },
-            audience,
-            publish = true,
-        };
+            "Veileder",
+            audience: audience,
+            networks: [Id],
+            topics: ["hope"],
+            tags: [Id],
+            publish: true
+        );
 
     /// <summary>Asserts that all these public addresses name an item, or that none does.</summary>
     public static async Task Expect(RunningGateway gateway, string id, bool isListed, params string[] paths)

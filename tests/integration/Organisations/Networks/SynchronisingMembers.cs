@@ -208,14 +208,14 @@ public class SynchronisingMembers(RunningGateway gateway)
     private static object List(params (string Member, string Role, string? Since)[] members) =>
         new
         {
-            members = members.Select(it =>
-                it.Since is null
-                    ? (object)new { member = it.Member, role = it.Role }
+            members = members.Select(entry =>
+                entry.Since is null
+                    ? (object)new { member = entry.Member, role = entry.Role }
                     : new
                     {
-                        member = it.Member,
-                        role = it.Role,
-                        since = it.Since,
+                        member = entry.Member,
+                        role = entry.Role,
+                        since = entry.Since,
                     }
             ),
         };

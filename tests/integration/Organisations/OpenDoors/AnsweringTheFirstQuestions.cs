@@ -123,15 +123,7 @@ public class AnsweringTheFirstQuestions
                             ends = "21:00",
                         },
                     },
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Kafé",
-                            body = "",
-                        },
-                    },
+                    texts = ExampleItems.InBokmal("Kafé", ""),
                 }
             )
         ).IsStatus(201);

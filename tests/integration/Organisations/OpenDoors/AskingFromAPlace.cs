@@ -68,7 +68,7 @@ public class AskingFromAPlace(RunningGateway gateway)
                         name = centre,
                         contact = new { address },
                     },
-                    ("If-Match", "*")
+                    IfMatch.Any
                 )
             ).IsStatus(200);
             return (await editor.Get($"/v1/centres/{centre}/waiting")).Items.Select(it =>

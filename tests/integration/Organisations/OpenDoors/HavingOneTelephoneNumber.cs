@@ -16,8 +16,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
         Second = "62 22 22 22",
         Third = "63 33 33 33";
 
-    private static readonly (string, string) create = ("If-None-Match", "*"),
-        any = ("If-Match", "*");
+    private static readonly (string, string) create = ("If-None-Match", "*");
 
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
@@ -37,7 +36,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
         Assert.Equal((Second, Second), await Numbers(centre));
 
         var read = await gateway.Public.Get(HoursOf(centre));
-        await PutCentre(centre, Third, any);
+        await PutCentre(centre, Third, IfMatch.Any);
         Assert.Equal((Third, Third), await Numbers(centre));
         (await editor.Put(HoursOf(centre), read.Json, ("If-Match", read.Tag!))).IsProblem(412, "precondition.failed");
         Assert.Equal((Third, Third), await Numbers(centre));
@@ -60,24 +59,34 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
                     telephone = Second,
                     @checked = "2099-01-01",
                 },
-                any
+                IfMatch.Any
             )
         ).IsStatus(422);
         (
             await gateway.Operator.Put(
                 HoursOf(centre),
                 new { visits = "walk-in", telephone = new string('9', 41) },
-                any
+                IfMatch.Any
             )
         ).IsStatus(400);
         Assert.Equal((First, First), await Numbers(centre));
 
         (
-            await gateway.Operator.Put(HoursOf(centre), new { visits = "ring-first", telephone = First }, any, key)
+            await gateway.Operator.Put(
+                HoursOf(centre),
+                new { visits = "ring-first", telephone = First },
+                IfMatch.Any,
+                key
+            )
         ).IsStatus(200);
-        await PutCentre(centre, Third, any);
+        await PutCentre(centre, Third, IfMatch.Any);
         (
-            await gateway.Operator.Put(HoursOf(centre), new { visits = "ring-first", telephone = First }, any, key)
+            await gateway.Operator.Put(
+                HoursOf(centre),
+                new { visits = "ring-first", telephone = First },
+                IfMatch.Any,
+                key
+            )
         ).IsStatus(200);
         Assert.Equal((Third, Third), await Numbers(centre));
     }
@@ -90,8 +99,8 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
         await kari.Open($"/desk/{centre}/apningstider");
         await kari.Press("Lagre", ("telefon", $"{First} eller {Second}"));
         var read = await gateway.Public.Get(HoursOf(centre));
-        Assert.Equal(read.Tag, (await gateway.Operator.Put(HoursOf(centre), read.Json, any)).IsStatus(200).Tag);
-        await PutCentre(centre, First, any);
+        Assert.Equal(read.Tag, (await gateway.Operator.Put(HoursOf(centre), read.Json, IfMatch.Any)).IsStatus(200).Tag);
+        await PutCentre(centre, First, IfMatch.Any);
     }
 
     [Theory]
@@ -100,11 +109,11 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     public async Task keeps_two_stored_ones_until_the_desk_has_an_answer(string right)
     {
         var centre = await CentreWithTwo();
-        (await gateway.Operator.Put(HoursOf(centre), (await gateway.Public.Get(HoursOf(centre))).Json, any)).IsStatus(
-            200
-        );
-        (await gateway.Operator.Put(HoursOf(centre), new { visits = "ring-first" }, any)).IsStatus(200);
-        await PutCentre(centre, First, any);
+        (
+            await gateway.Operator.Put(HoursOf(centre), (await gateway.Public.Get(HoursOf(centre))).Json, IfMatch.Any)
+        ).IsStatus(200);
+        (await gateway.Operator.Put(HoursOf(centre), new { visits = "ring-first" }, IfMatch.Any)).IsStatus(200);
+        await PutCentre(centre, First, IfMatch.Any);
         using var kari = await Visitor.For(gateway, centre);
         await kari.Open($"/desk/{centre}/senteret");
         await kari.Press("Lagre", ("om", "Vi baker."));
@@ -115,7 +124,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
         await kari.Press(right);
 
         Assert.Equal((right, right), await Numbers(centre));
-        Assert.DoesNotContain("Hvilket telefonnummer", kari.Text, StringComparison.Ordinal);
+        kari.ShowsNo("Hvilket telefonnummer");
     }
 
     [Fact]
@@ -166,7 +175,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
         Assert.True((await grain.Edit(command, profile, pictureAlt: null, erasesEarlier: false, default)).Succeeded);
         Assert.Equal((First, First), await Numbers(centre));
 
-        await PutCentre(centre, Third, any);
+        await PutCentre(centre, Third, IfMatch.Any);
         Assert.True((await grain.Edit(command, profile, pictureAlt: null, erasesEarlier: false, default)).Succeeded);
         Assert.Equal((Third, Third), await Numbers(centre));
     }

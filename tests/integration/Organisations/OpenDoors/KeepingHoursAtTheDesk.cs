@@ -37,7 +37,7 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
         using var person = await Visitor.For(gateway, centre);
         await person.Open($"/desk/{centre}/apningstider");
         await person.Press("Lagre", ("fra-0", "15:00"), ("til-0", "09:00"), ("forste", "Bare kom"));
-        Assert.Contains("Sluttiden må være etter starttiden", person.Text, StringComparison.Ordinal);
+        person.Shows("Sluttiden må være etter starttiden");
         Assert.Equal("15:00", person.Page.QuerySelector("[name='fra-0']")!.GetAttribute("value"));
         Assert.Contains(
             "Bare kom",
@@ -55,10 +55,10 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
         await person.Open($"/desk/{centre}/apningstider");
         await person.Press("Lagre", ("fra-alle", "09:00"), ("til-alle", "15:00"));
         await person.Send(Answer(centre, "2099-12-24", "2100-01-01", "stengt", "Stengt i jula"));
-        Assert.Contains("«Stengt i jula»", person.Text, StringComparison.Ordinal);
+        person.Shows("«Stengt i jula»");
 
         await person.Press("Ta bort");
-        Assert.DoesNotContain("«Stengt i jula»", person.Text, StringComparison.Ordinal);
+        person.ShowsNo("«Stengt i jula»");
     }
 
     [Fact]
@@ -179,7 +179,7 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
         await person.Follow("Stemmer tidene?");
         await person.Press("Ja, alt stemmer");
         await person.Open($"/desk/{centre}");
-        Assert.DoesNotContain("Stemmer tidene?", person.Text, StringComparison.Ordinal);
+        person.ShowsNo("Stemmer tidene?");
     }
 
     [Fact]

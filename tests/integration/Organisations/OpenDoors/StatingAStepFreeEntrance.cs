@@ -7,15 +7,13 @@ namespace NetworkBackend.Tests.OpenDoors;
 [Collection("gateway")]
 public class StatingAStepFreeEntrance(RunningGateway gateway)
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
-
     [Fact]
     public async Task each_answer_at_the_desk_reaches_the_page_and_the_api()
     {
         var centre = await gateway.Centre();
         using var person = await Visitor.For(gateway, centre);
         await person.Open($"/desk/{centre}/apningstider");
-        Assert.Contains("Er det aldersgrense?", person.Text, StringComparison.Ordinal);
+        person.Shows("Er det aldersgrense?");
         (string, string, string)[] answers =
         [
             ("Yes", "yes", "Inngangen er trinnfri."),
@@ -41,15 +39,15 @@ public class StatingAStepFreeEntrance(RunningGateway gateway)
 
         Assert.Equal(
             "yes",
-            (await gateway.Operator.Put(path, new { visits = "ring-first" }, anyVersion)).Text("stepFree")
+            (await gateway.Operator.Put(path, new { visits = "ring-first" }, IfMatch.Any)).Text("stepFree")
         );
         Assert.Equal(
             "yes",
-            (await gateway.Operator.Patch(path, new { visits = "walk-in" }, anyVersion)).Text("stepFree")
+            (await gateway.Operator.Patch(path, new { visits = "walk-in" }, IfMatch.Any)).Text("stepFree")
         );
         Assert.Equal(
             "not-stated",
-            (await gateway.Operator.Patch(path, new { stepFree = "not-stated" }, anyVersion)).Text("stepFree")
+            (await gateway.Operator.Patch(path, new { stepFree = "not-stated" }, IfMatch.Any)).Text("stepFree")
         );
     }
 
@@ -77,15 +75,7 @@ public class StatingAStepFreeEntrance(RunningGateway gateway)
                         ends = "21:00",
                     },
                 },
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Loftet",
-                        body = "",
-                    },
-                },
+                texts = ExampleItems.InBokmal("Loftet", ""),
             }
         );
 

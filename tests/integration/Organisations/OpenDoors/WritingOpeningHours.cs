@@ -148,7 +148,7 @@ public class WritingOpeningHours(RunningGateway gateway)
                     name = "Nytt navn",
                     contact = new { },
                 },
-                ("If-Match", "*")
+                IfMatch.Any
             )
         ).IsStatus(200);
         Assert.Equal(
@@ -172,7 +172,7 @@ public class WritingOpeningHours(RunningGateway gateway)
         await gateway.Operator.Put(
             $"/v1/centres/{centre}/hours",
             new { visits = "walk-in", times = saturday },
-            ("If-Match", "*")
+            IfMatch.Any
         );
         Assert.Equal("Lørdag kl. 10–12", HoursOf((await gateway.Public.Get($"/v1/centres/{centre}")).Json));
     }
@@ -189,7 +189,7 @@ public class WritingOpeningHours(RunningGateway gateway)
                 name = "A",
                 contact = new { openingHours = "Hver dag" },
             },
-            ("If-Match", "*")
+            IfMatch.Any
         );
         await gateway.Operator.Put(
             $"/v1/centres/{centre}/hours",
@@ -216,7 +216,7 @@ public class WritingOpeningHours(RunningGateway gateway)
         await gateway.Operator.Put(
             $"/v1/centres/{centre}/hours",
             new { visits = "walk-in", firstVisit = "Ring på" },
-            ("If-Match", "*")
+            IfMatch.Any
         );
 
         var readModel = (IReadModel)gateway.Services.GetService(typeof(IReadModel))!;
@@ -284,7 +284,7 @@ public class WritingOpeningHours(RunningGateway gateway)
                     $$"""{ "words": ["{{word}}"], "leadsTo": [{ "kind": "telephone", "target": "116 123", "title": "Snakk" }] }"""
                 )
             );
-        (await editor.Put("/v1/help-words", words, ("If-Match", "*"))).IsStatus(200);
+        (await editor.Put("/v1/help-words", words, IfMatch.Any)).IsStatus(200);
         var found = await gateway
             .Services.GetRequiredService<IGrainFactory>()
             .HelpWordQueries.Find(word, "nb", CancellationToken.None);
@@ -300,11 +300,11 @@ public class WritingOpeningHours(RunningGateway gateway)
             },
         };
         var script = new { entries = new[] { new { words = new[] { word }, leadsTo = code } } };
-        (await editor.Put("/v1/help-words", script, ("If-Match", "*"))).IsProblem(422, "help.target");
+        (await editor.Put("/v1/help-words", script, IfMatch.Any)).IsProblem(422, "help.target");
         var reader = await gateway.KeyFor(await gateway.Centre(), "reader");
-        (await reader.Put("/v1/help-words", words, ("If-Match", "*"))).IsProblem(403, "help.not_editor");
+        (await reader.Put("/v1/help-words", words, IfMatch.Any)).IsProblem(403, "help.not_editor");
         var editorOfMember = await gateway.KeyFor(await gateway.Member(), "editor");
-        (await editorOfMember.Put("/v1/help-words", words, ("If-Match", "*"))).IsProblem(403, "help.not_editor");
+        (await editorOfMember.Put("/v1/help-words", words, IfMatch.Any)).IsProblem(403, "help.not_editor");
     }
 
     private static string? HoursOf(JsonElement centre) =>

@@ -102,20 +102,11 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
         var starts = TestClock.Now.AddDays(1);
         var activity = await gateway.Operator.Post(
             "/v1/activities",
-            new
-            {
-                owner = host,
-                kind = "course",
-                title = "Kurs",
-                format = "physical",
-                starts,
-                ends = starts.AddHours(1),
-                pools = new { physical = new { } },
-            }
+            ExampleItems.Activity(host, starts, starts.AddHours(1))
         );
         var there = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
-        (await gateway.Operator.Post($"{there}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
-        (await gateway.Operator.Post($"{there}/open", null, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"{there}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
+        (await gateway.Operator.Post($"{there}/open", null, IfMatch.Any)).IsStatus(200);
         (await As(hers).Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201);
 
         Assert.Single((await As(hers).Get($"{there}/registrations/own")).IsStatus(200).Items);

@@ -35,7 +35,7 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     {
         await centre.Create();
         (
-            await gateway.Operator.Patch($"/v1/activities/{centre.Activity}", new { listed = false }, ("If-Match", "*"))
+            await gateway.Operator.Patch($"/v1/activities/{centre.Activity}", new { listed = false }, IfMatch.Any)
         ).IsStatus(200);
         foreach (
             var path in new[] { $"/aktiviteter/{centre.Activity}", $"/calendars/activities/{centre.Activity}.ics" }

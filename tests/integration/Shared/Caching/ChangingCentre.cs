@@ -6,7 +6,6 @@ namespace NetworkBackend.Tests.Caching;
 /// <summary>A centre with one of everything, the addresses that show it, and writes that the public can see.</summary>
 internal sealed class ChangingCentre(RunningGateway gateway)
 {
-    private static readonly (string, string) any = ("If-Match", "*");
     private static readonly (string, string) isNew = ("If-None-Match", "*");
     private static readonly string[] week = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
     private static readonly string[] formats = ["rss", "atom", "json", "html"];
@@ -25,13 +24,13 @@ internal sealed class ChangingCentre(RunningGateway gateway)
 
     public string[] Outputs =>
         [
-            .. formats.SelectMany(it =>
+            .. formats.SelectMany(format =>
                 new[]
                 {
-                    $"/feeds/centres/{centre}.{it}",
-                    $"/feeds/all.{it}?topic=hope",
-                    $"/feeds/activities.{it}",
-                    $"/feeds/responses.{it}",
+                    $"/feeds/centres/{centre}.{format}",
+                    $"/feeds/all.{format}?topic=hope",
+                    $"/feeds/activities.{format}",
+                    $"/feeds/responses.{format}",
                 }
             ),
             "/feeds.opml",
@@ -106,38 +105,30 @@ internal sealed class ChangingCentre(RunningGateway gateway)
         Activity = (
             await gateway.Operator.Post(
                 "/v1/activities",
-                new
-                {
-                    owner = centre,
-                    kind = "course",
-                    title = "Kurs",
-                    format = "physical",
-                    place = Address,
-                    starts = $"{Day(3)}T17:00",
-                    ends = $"{Day(3)}T19:00",
-                    pools = new { physical = new { capacity = 1 } },
-                }
+                ExampleItems.Activity(centre, $"{Day(3)}T17:00", $"{Day(3)}T19:00", seats: 1, place: Address)
             )
-        ).IsStatus(201).Text("id");
-        (await gateway.Operator.Post($"/v1/activities/{Activity}/confirm", new { }, any)).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/activities/{Activity}/open", new { }, any)).IsStatus(200);
+        )
+            .IsStatus(201)
+            .Text("id");
+        (await gateway.Operator.Post($"/v1/activities/{Activity}/confirm", new { }, IfMatch.Any)).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/activities/{Activity}/open", new { }, IfMatch.Any)).IsStatus(200);
     }
 
     public Task<Reply> Rename()
     {
         Outdated.Add(name);
         name = $"{gateway.Name("Huset")} Nord";
-        return gateway.Operator.Patch($"/v1/centres/{centre}", new { name }, any);
+        return gateway.Operator.Patch($"/v1/centres/{centre}", new { name }, IfMatch.Any);
     }
 
     public Task<Reply> Withdraw() =>
-        gateway.Operator.Post($"/v1/updates/{update}/withdraw", new { reason = "Feil" }, any);
+        gateway.Operator.Post($"/v1/updates/{update}/withdraw", new { reason = "Feil" }, IfMatch.Any);
 
     private Task<Reply> Move()
     {
         Outdated.Add(street);
         street = $"Sørgat{new string('a', Outdated.Count)}n";
-        return WriteHours(any);
+        return WriteHours(IfMatch.Any);
     }
 
     private Task<Reply> Mirror() =>
@@ -146,7 +137,7 @@ internal sealed class ChangingCentre(RunningGateway gateway)
     private Task<Reply> CancelDate() =>
         gateway.Operator.Put($"/v1/offerings/{offering}/dates/{Day(1)}", new { reason = gateway.Name("Sykdom") });
 
-    private Task<Reply> CloseDay() => WriteHours(any);
+    private Task<Reply> CloseDay() => WriteHours(IfMatch.Any);
 
     private Task<Reply> Publish() =>
         gateway.Operator.Post(
@@ -160,7 +151,8 @@ internal sealed class ChangingCentre(RunningGateway gateway)
             }
         );
 
-    private Task<Reply> Revise() => gateway.Operator.Patch($"/v1/updates/{update}", new { texts = Texts() }, any);
+    private Task<Reply> Revise() =>
+        gateway.Operator.Patch($"/v1/updates/{update}", new { texts = Texts() }, IfMatch.Any);
 
     private Task<Reply> Pin()
     {
@@ -169,7 +161,7 @@ internal sealed class ChangingCentre(RunningGateway gateway)
     }
 
     private Task<Reply> RetitleActivity() =>
-        gateway.Operator.Patch($"/v1/activities/{Activity}", new { title = gateway.Name("Kurs") }, any);
+        gateway.Operator.Patch($"/v1/activities/{Activity}", new { title = gateway.Name("Kurs") }, IfMatch.Any);
 
     private Task<Reply> WriteHours((string, string) condition)
     {
@@ -194,15 +186,7 @@ internal sealed class ChangingCentre(RunningGateway gateway)
         return gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, condition);
     }
 
-    private object[] Texts() =>
-        [
-            new
-            {
-                language = "nb",
-                title = gateway.Name("Sak nummer"),
-                body = "Velkommen.",
-            },
-        ];
+    private object[] Texts() => ExampleItems.InBokmal(gateway.Name("Sak nummer"), "Velkommen.");
 
     private static string Day(int ahead) =>
         RandomNetwork.Text(DateOnly.FromDateTime(TestClock.OrdinaryDay.Date).AddDays(ahead));

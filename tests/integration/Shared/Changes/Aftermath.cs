@@ -12,7 +12,7 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
     private static readonly OrganisationId centre = new("kbt");
     private int _commands;
 
-    private Command ByCentre => new(new(null, centre, Role.Leader, [], null), $"aftermath-{seed}-{_commands++}", "");
+    private Command ByCentre => new(TestCaller.Leader(centre), $"aftermath-{seed}-{_commands++}", "");
 
     private ActivityId Small => new($"act-{seed:x8}f1");
 
@@ -28,11 +28,7 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
     public async Task FillUp()
     {
         var there = grains.Activity(Small);
-        Command somebody = new(
-            new(new("per-00000001"), centre, Role.Reader, [], null),
-            $"aftermath-{seed}-somebody",
-            ""
-        );
+        Command somebody = new(TestCaller.Reader(centre, new("per-00000001")), $"aftermath-{seed}-somebody", "");
         Assert.True(
             (await there.Register(somebody, new(AttendanceMode.Physical, 1, null, null, null), none)).Succeeded
         );

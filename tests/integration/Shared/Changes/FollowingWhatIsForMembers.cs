@@ -149,21 +149,7 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
     {
         var draft = await editor.Post(
             "/v1/updates",
-            new
-            {
-                owner,
-                audience,
-                networks,
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Innad",
-                        body = "For oss.",
-                    },
-                },
-            }
+            ExampleItems.Update(owner, "Innad", body: "For oss.", audience, networks)
         );
         return (await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).IsStatus(
             200

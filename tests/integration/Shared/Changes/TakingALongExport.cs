@@ -59,14 +59,13 @@ public class TakingALongExport
         {
             await database.Write(async session =>
             {
+                var last = (long)Math.Min(many, from + AtOnce - 1);
+                var hash = new byte[32];
                 await session.Execute(
                     $"""
-                    WITH RECURSIVE n(i) AS (SELECT {(long)from} UNION ALL SELECT i + 1 FROM n WHERE i < {(long)
-                        Math.Min(many, from + AtOnce - 1)})
+                    WITH RECURSIVE n(i) AS (SELECT {(long)from} UNION ALL SELECT i + 1 FROM n WHERE i < {last})
                     INSERT INTO journal (position, stream, version, type, payload, role, at, hash)
-                    SELECT 1000 + i, 'centre/o:many-' || CAST(10000000 + i AS TEXT), 1, {type}, {payload}, 'operator', {noon}, {new byte[
-                        32
-                    ]} FROM n
+                    SELECT 1000 + i, 'centre/o:many-' || CAST(10000000 + i AS TEXT), 1, {type}, {payload}, 'operator', {noon}, {hash} FROM n
                     """
                 );
                 await session.Commit();

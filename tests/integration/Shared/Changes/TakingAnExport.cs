@@ -54,18 +54,7 @@ public class TakingAnExport(RunningGateway gateway)
 
         await gateway.Operator.Patch(
             $"/v1/updates/{update.Text("id")}",
-            new
-            {
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Siden",
-                        body = "",
-                    },
-                },
-            },
+            new { texts = ExampleItems.InBokmal("Siden", "") },
             ("If-Match", update.Tag!)
         );
         var later = await RunningGateway.Published(gateway.Operator, centre, "Senere");
@@ -197,21 +186,7 @@ public class TakingAnExport(RunningGateway gateway)
         );
         var draft = await gateway.Operator.Post(
             "/v1/updates",
-            new
-            {
-                owner,
-                audience = "members",
-                networks = new[] { network },
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Bare innad",
-                        body = "",
-                    },
-                },
-            }
+            ExampleItems.Update(owner, "Bare innad", body: "", audience: "members", networks: [network])
         );
         Assert.Equal(
             200,

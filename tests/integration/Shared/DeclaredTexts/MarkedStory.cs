@@ -30,7 +30,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
     private static readonly OfferingId group = new("off-mmmmmmmmmmmm");
     private static readonly PageId page = new("merket");
     private static readonly UpdateText clean = new("nb", "Rettet", "Uten navn.");
-    private static readonly Caller leader = new(typist, Sagatun, Role.Leader, [], null);
+    private static readonly Caller leader = TestCaller.Leader(Sagatun, typist);
 
     private readonly List<Func<Task>> _erasures = [],
         _openPages = [];

@@ -39,24 +39,10 @@ public class Searching(RunningGateway gateway)
         var (owner, editor) = await Centre();
         var created = await editor.Post(
             "/v1/activities",
-            new
-            {
-                owner,
-                kind = "course",
-                title = "Kurs",
-                summary = "Én.\r\nTo.\r\nTa med termos",
-                format = "physical",
-                starts = "2099-01-19T18:00",
-                ends = "2099-01-19T20:00",
-                pools = new { physical = new { } },
-            }
+            ExampleItems.Activity(owner, "2099-01-19T18:00", "2099-01-19T20:00", summary: "Én.\r\nTo.\r\nTa med termos")
         );
         (
-            await editor.Post(
-                $"/v1/activities/{created.Text("id")}/confirm",
-                new { announce = false },
-                ("If-Match", "*")
-            )
+            await editor.Post($"/v1/activities/{created.Text("id")}/confirm", new { announce = false }, IfMatch.Any)
         ).IsStatus(200);
 
         var found = Assert.Single((await Found($"q=termos&centre={owner}")).Items);
@@ -120,18 +106,7 @@ public class Searching(RunningGateway gateway)
 
         var revised = await editor.Patch(
             $"/v1/updates/{id}",
-            new
-            {
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Sjøturen",
-                        body = "Vi padler.",
-                    },
-                },
-            },
+            new { texts = ExampleItems.InBokmal("Sjøturen", "Vi padler.") },
             ("If-Match", published.Tag!)
         );
         Assert.Empty((await Found($"q=fjellturen&centre={owner}")).Items);
@@ -202,35 +177,23 @@ public class Searching(RunningGateway gateway)
         var network = await gateway.Network();
         var (owner, editor) = await Centre();
         var (member, reader) = await Centre();
-        foreach (var it in new[] { owner, member })
+        foreach (var organisation in new[] { owner, member })
         {
             Assert.Equal(
                 201,
-                (await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member = it })).Status
+                (
+                    await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member = organisation })
+                ).Status
             );
             Assert.Equal(
                 200,
-                (await gateway.Operator.Post($"/v1/networks/{network}/members/{it}/accept", new { })).Status
+                (await gateway.Operator.Post($"/v1/networks/{network}/members/{organisation}/accept", new { })).Status
             );
         }
 
         var draft = await editor.Post(
             "/v1/updates",
-            new
-            {
-                owner,
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Internbudsjett",
-                        body = "",
-                    },
-                },
-                networks = new[] { network },
-                audience = "members",
-            }
+            ExampleItems.Update(owner, "Internbudsjett", body: "", audience: "members", networks: [network])
         );
         Assert.Equal(
             200,
@@ -291,16 +254,14 @@ public class Searching(RunningGateway gateway)
         var leader = await gateway.KeyFor(id, "leader");
         var activity = await leader.Post(
             "/v1/activities",
-            new
-            {
-                owner = id,
-                kind = "seminar",
-                title = $"Fagdag ved {name}",
-                format = "digital",
-                starts = "2099-09-15T09:00",
-                ends = "2099-09-15T16:00",
-                pools = new { digital = new { } },
-            }
+            ExampleItems.Activity(
+                id,
+                "2099-09-15T09:00",
+                "2099-09-15T16:00",
+                $"Fagdag ved {name}",
+                kind: "seminar",
+                format: "digital"
+            )
         );
         Assert.Equal(["centre", "network"], Kinds(await Found($"q={name}")).Order());
         Assert.Equal(
@@ -311,13 +272,7 @@ public class Searching(RunningGateway gateway)
         );
         var hearing = await leader.Post(
             "/v1/consultations",
-            new
-            {
-                owner = id,
-                title = $"Høring om {name}",
-                issuer = "Departementet",
-                deadline = "2099-10-01T12:00",
-            }
+            ExampleItems.Consultation(id, $"Høring om {name}", deadline: "2099-10-01T12:00")
         );
         Assert.Equal(201, hearing.Status);
         var all = await Found($"q={name}");
@@ -469,22 +424,7 @@ public class Searching(RunningGateway gateway)
 
     private static async Task<string> Published(Client editor, string owner, string title, string body)
     {
-        var draft = await editor.Post(
-            "/v1/updates",
-            new
-            {
-                owner,
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title,
-                        body,
-                    },
-                },
-            }
-        );
+        var draft = await editor.Post("/v1/updates", ExampleItems.Update(owner, title, body));
         Assert.Equal(
             200,
             (await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).Status

@@ -102,9 +102,9 @@ public sealed class AskingForASelection(RunningGateway gateway)
         var (staff, centre) = (gateway.Operator, await gateway.Centre());
         var corrected = await FollowingASelection.Publish(staff, centre, "Kari");
         var withdrawn = await FollowingASelection.Publish(staff, centre, "Kari");
-        (
-            await staff.Patch($"/v1/updates/{corrected}", new { tags = Array.Empty<string>() }, ("If-Match", "*"))
-        ).IsStatus(200);
+        (await staff.Patch($"/v1/updates/{corrected}", new { tags = Array.Empty<string>() }, IfMatch.Any)).IsStatus(
+            200
+        );
         await FollowingASelection.Withdraw(staff, withdrawn);
 
         var feed = $"/feeds/all.atom?centre={centre}";

@@ -26,6 +26,6 @@ public sealed class ChoosingAnAgenda(RunningGateway gateway)
         using Visitor webmaster = new(gateway.Public.Http.BaseAddress!);
         await webmaster.Open("/del?list=activities&place=Hamar,Xyzzyq,Namsos");
 
-        Assert.Contains("bare utgangspunkt i Hamar, Namsos.", webmaster.Text, StringComparison.Ordinal);
+        webmaster.Shows("bare utgangspunkt i Hamar, Namsos.");
     }
 }

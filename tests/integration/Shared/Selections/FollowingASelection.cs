@@ -9,8 +9,6 @@ namespace NetworkBackend.Tests.Selections;
 [Collection("receivers")]
 public sealed class FollowingASelection(RunningGateway shared)
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
-
     [Theory, OnDatabases]
     public Task tells_webhooks_and_subscribers(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, shared, gateway =>
@@ -44,10 +42,10 @@ public sealed class FollowingASelection(RunningGateway shared)
         await Withdraw(staff, earlier);
         await Accept(late);
         await Expect(receiver, $"update.withdrawn {earlier} True", $"update.centres_changed {late} False");
-        (await staff.Patch($"/v1/updates/{late}", new { tags = Array.Empty<string>() }, anyVersion)).IsStatus(200);
+        (await staff.Patch($"/v1/updates/{late}", new { tags = Array.Empty<string>() }, IfMatch.Any)).IsStatus(200);
         await Expect(receiver, $"update.revised {late} True");
         (
-            await staff.Post($"/v1/updates/{late}/redactions", new { revision = 2, reason = "Et navn" }, anyVersion)
+            await staff.Post($"/v1/updates/{late}/redactions", new { revision = 2, reason = "Et navn" }, IfMatch.Any)
         ).IsStatus(200);
         var seq = await Expect(receiver, $"update.redacted {late} True");
         await Waiting.Until(async () => !(await staff.Get($"{webhook}/deliveries?state=pending")).Items.Any());
@@ -61,7 +59,7 @@ public sealed class FollowingASelection(RunningGateway shared)
         await Expect(guesser, $"update.redacted {late} True");
         await staff.Delete(guess);
 
-        var whole = (await staff.Patch(webhook, new { selection = "", disabled = true }, anyVersion)).IsStatus(200);
+        var whole = (await staff.Patch(webhook, new { selection = "", disabled = true }, IfMatch.Any)).IsStatus(200);
         Assert.False(whole.Json.TryGetProperty("selection", out _));
         await staff.Delete(webhook);
 
@@ -85,24 +83,25 @@ public sealed class FollowingASelection(RunningGateway shared)
             $"offering.published {await Offer(staff, owner, tag)} False"
         );
 
-        var course = "/v1/activities/" + (
+        var course =
+            "/v1/activities/"
+            + (
                 await staff.Post(
                     "/v1/activities",
-                    new
-                    {
+                    ExampleItems.Activity(
                         owner,
-                        kind = "course",
-                        title = "Uten emne",
-                        format = "physical",
-                        place = "Hamar",
-                        starts = "2099-03-03T12:00",
-                        ends = "2099-03-03T13:00",
-                        pools = new { physical = new { capacity = 1 } },
-                    }
+                        "2099-03-03T12:00",
+                        "2099-03-03T13:00",
+                        "Uten emne",
+                        seats: 1,
+                        place: "Hamar"
+                    )
                 )
-            ).IsStatus(201).Text("id");
-        (await staff.Post($"{course}/confirm", null, anyVersion)).IsStatus(200);
-        (await staff.Post($"{course}/open", null, anyVersion)).IsStatus(200);
+            )
+                .IsStatus(201)
+                .Text("id");
+        (await staff.Post($"{course}/confirm", null, IfMatch.Any)).IsStatus(200);
+        (await staff.Post($"{course}/open", null, IfMatch.Any)).IsStatus(200);
         var seated = (await staff.Post($"{course}/registrations", new { name = "Kari", mode = "physical" }))
             .IsStatus(201)
             .Text("id");
@@ -120,18 +119,10 @@ public sealed class FollowingASelection(RunningGateway shared)
         var (older, newer) = (await Publish(staff, owner, tag), await Publish(staff, owner, tag));
         await Subscribe(gateway, subscriber, $"feeds/all.atom?tag={tag}&limit=1&centre={owner}", newer);
 
-        var texts = new[]
-        {
-            new
-            {
-                language = "nb",
-                title = "Rettet",
-                body = "Tekst.",
-            },
-        };
-        (await staff.Patch($"/v1/updates/{older}", new { texts }, anyVersion)).IsStatus(200);
+        var texts = ExampleItems.InBokmal("Rettet", "Tekst.");
+        (await staff.Patch($"/v1/updates/{older}", new { texts }, IfMatch.Any)).IsStatus(200);
         await Receives(subscriber, "Rettet");
-        (await staff.Patch($"/v1/updates/{newer}", new { tags = Array.Empty<string>() }, anyVersion)).IsStatus(200);
+        (await staff.Patch($"/v1/updates/{newer}", new { tags = Array.Empty<string>() }, IfMatch.Any)).IsStatus(200);
         await Withdraw(staff, older);
         foreach (var id in new[] { newer, older })
         {
@@ -153,20 +144,13 @@ public sealed class FollowingASelection(RunningGateway shared)
         await using var receiver = await Receiver.Start();
         await using var subscriber = await Subscriber.Start();
         var staff = gateway.Operator;
-        var text = new
-        {
-            kind = "op-ed",
-            owner = await gateway.Centre(),
-            title = "Bolig",
-            issuer = "Avsenderen",
-            deadline = "2097-05-06T12:00",
-        };
+        var owner = await gateway.Centre();
+        object Text(string kind) =>
+            ExampleItems.Consultation(owner, "Bolig", kind, issuer: "Avsenderen", deadline: "2097-05-06T12:00");
         var webhook = await Register(staff, receiver, $"/{Feed}");
 
-        var opEd = (await staff.Post("/v1/consultations", text)).IsStatus(201).Text("id");
-        var hearing = (await staff.Post("/v1/consultations", text with { kind = "oral-hearing" }))
-            .IsStatus(201)
-            .Text("id");
+        var opEd = (await staff.Post("/v1/consultations", Text("op-ed"))).IsStatus(201).Text("id");
+        var hearing = (await staff.Post("/v1/consultations", Text("oral-hearing"))).IsStatus(201).Text("id");
         await Subscribe(gateway, subscriber, Feed, hearing);
         await Expect(receiver, $"consultation.discovered {hearing} False");
         Assert.DoesNotContain(subscriber.Has, it => it.Text.Contains(opEd, StringComparison.Ordinal));
@@ -212,30 +196,17 @@ public sealed class FollowingASelection(RunningGateway shared)
             .Header("Location")!;
 
     internal static async Task Withdraw(Client staff, string id) =>
-        (await staff.Post($"/v1/updates/{id}/withdraw", new { reason = "Feil" }, anyVersion)).IsStatus(200);
+        (await staff.Post($"/v1/updates/{id}/withdraw", new { reason = "Feil" }, IfMatch.Any)).IsStatus(200);
 
     internal static async Task<string> Publish(Client staff, string owner, string tag, params string[] inviteCentres) =>
         (
             await staff.Post(
                 "/v1/updates",
-                new
-                {
-                    owner,
-                    inviteCentres,
-                    publish = true,
-                    tags = new[] { tag },
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Nytt",
-                            body = "Tekst.",
-                        },
-                    },
-                }
+                ExampleItems.Update(owner, inviteCentres: inviteCentres, tags: [tag], publish: true)
             )
-        ).IsStatus(201).Text("id");
+        )
+            .IsStatus(201)
+            .Text("id");
 
     internal static async Task<string> Offer(Client staff, string owner, string tag) => (
             await staff.Post(
@@ -248,15 +219,7 @@ public sealed class FollowingASelection(RunningGateway shared)
                     town = "Hamar",
                     publish = true,
                     tags = new[] { tag },
-                    texts = new[]
-                    {
-                        new
-                        {
-                            language = "nb",
-                            title = "Angstringen",
-                            body = "",
-                        },
-                    },
+                    texts = ExampleItems.InBokmal("Angstringen", ""),
                     times = new[]
                     {
                         new

@@ -7,8 +7,6 @@ namespace NetworkBackend.Tests.Selections;
 [Collection("gateway")]
 public sealed class KeepingAnAddress(RunningGateway gateway)
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
-
     [Fact]
     public async Task follows_a_region_that_is_renamed_until_a_centre_takes_its_name()
     {
@@ -46,7 +44,7 @@ public sealed class KeepingAnAddress(RunningGateway gateway)
         await RunningGateway.Published(gateway.Operator, old);
         foreach (var (centre, successor) in centres.Zip(centres[1..]))
         {
-            (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { successor }, anyVersion)).IsStatus(200);
+            (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { successor }, IfMatch.Any)).IsStatus(200);
         }
 
         foreach (var format in new[] { "rss", "atom", "json", "html" })
@@ -80,7 +78,7 @@ public sealed class KeepingAnAddress(RunningGateway gateway)
         await Text($"/nyheter?senter={old}");
         await Text($"/tilbud?senter={old}");
 
-        await gateway.Operator.Post($"/v1/centres/{old}/reopen", null, anyVersion);
+        await gateway.Operator.Post($"/v1/centres/{old}/reopen", null, IfMatch.Any);
         Assert.Single((await gateway.Public.Get($"/feeds/centres/{old}.json")).Items);
     }
 
@@ -94,7 +92,7 @@ public sealed class KeepingAnAddress(RunningGateway gateway)
             from = "2020-01-01",
             to = "2020-12-31",
         };
-        (await gateway.Operator.Patch($"/v1/networks/{network}", ended, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Patch($"/v1/networks/{network}", ended, IfMatch.Any)).IsStatus(200);
 
         foreach (
             var address in new[]
@@ -110,7 +108,7 @@ public sealed class KeepingAnAddress(RunningGateway gateway)
     }
 
     private async Task Move(string centre, string region) =>
-        (await gateway.Operator.Patch($"/v1/centres/{centre}", new { region }, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Patch($"/v1/centres/{centre}", new { region }, IfMatch.Any)).IsStatus(200);
 
     private async Task<string> Text(string address) =>
         Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body);

@@ -77,7 +77,6 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
         ["vagen"] = ("Bergen", "Bergen", "Vestland"),
     };
 
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
     private int step;
 
     public List<WrittenItem> Items { get; } = [];
@@ -246,7 +245,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
         );
         if (isConfirmed)
         {
-            (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, anyVersion)).IsStatus(200);
+            (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
         }
 
         WrittenItem item = new("activities", id, day);
@@ -351,14 +350,14 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
     {
         Tick();
         var tags = Some("tag");
-        (await gateway.Operator.Patch($"/v1/updates/{item.Id}", new { tags }, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Patch($"/v1/updates/{item.Id}", new { tags }, IfMatch.Any)).IsStatus(200);
         Choices["tag"].Except(tags).ToList().ForEach(it => item.Values.Remove(("tag", it.ToLowerInvariant())));
         Note(item, owner, [("tag", tags)]);
     }
 
     private async Task Withdraw(WrittenItem item)
     {
-        (await gateway.Operator.Post($"/v1/updates/{item.Id}/withdraw", new { reason = "Feil" }, anyVersion)).IsStatus(
+        (await gateway.Operator.Post($"/v1/updates/{item.Id}/withdraw", new { reason = "Feil" }, IfMatch.Any)).IsStatus(
             200
         );
         Items.Remove(item);

@@ -175,7 +175,7 @@ internal sealed class Book(int seed)
     private (Command Command, long Sent) Begin(OrganisationId by, Role role, long? expected)
     {
         var number = Interlocked.Increment(ref _commands);
-        return (new(new(PersonOf(number), by, role, [], null), IdOf(number), "", expected), Now());
+        return (new(TestCaller.As(role, by, PersonOf(number)), IdOf(number), "", expected), Now());
     }
 
     /// <summary>Whoever gets no answer sends the same command again.</summary>

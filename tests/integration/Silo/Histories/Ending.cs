@@ -111,9 +111,9 @@ internal sealed class Ending(
             yield return (any with { Network = id }, model => model.Content.Networks.Contains(id));
         }
 
-        foreach (var it in Scene.Topics)
+        foreach (var topic in Scene.Topics)
         {
-            yield return (any with { Topic = it }, model => model.Content.Topics.Contains(it));
+            yield return (any with { Topic = topic }, model => model.Content.Topics.Contains(topic));
         }
 
         foreach (

@@ -42,7 +42,7 @@ internal sealed class Timeline
         foreach (var (number, group) in Grouped(events))
         {
             var (model, last) = (timeline.Last, group[^1]);
-            if (number is { } it && acts.TryGetValue(it, out var act))
+            if (number is { } actNumber && acts.TryGetValue(actNumber, out var act))
             {
                 timeline._steps.Add((new(act.Sent, act.Answered, act.Told), model.After(act.Asked), last.Version));
                 timeline.Recorded.Add(act);

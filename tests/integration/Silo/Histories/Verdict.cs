@@ -15,25 +15,31 @@ internal sealed class Verdict(IReadOnlyDictionary<UpdateId, Timeline> timelines,
     {
         Dictionary<string, long> versions = [];
         Dictionary<(string, UpdateId), int> revisions = [];
-        foreach (var it in seen)
+        foreach (var observation in seen)
         {
-            foreach (var wrong in OfOrder(it).Concat(it.Entries.SelectMany(entry => OfEntry(it, entry))))
+            foreach (
+                var wrong in OfOrder(observation)
+                    .Concat(observation.Entries.SelectMany(entry => OfEntry(observation, entry)))
+            )
             {
-                yield return Say(it, wrong);
+                yield return Say(observation, wrong);
             }
 
-            if (it.Version > 0 && versions.GetValueOrDefault(it.Source) > it.Version)
+            if (observation.Version > 0 && versions.GetValueOrDefault(observation.Source) > observation.Version)
             {
-                yield return Say(it, $"version {it.Version} after {versions[it.Source]}");
+                yield return Say(observation, $"version {observation.Version} after {versions[observation.Source]}");
             }
 
-            versions[it.Source] = it.Version;
-            foreach (var entry in it.Entries)
+            versions[observation.Source] = observation.Version;
+            foreach (var entry in observation.Entries)
             {
-                var key = (it.Source, entry.Update);
+                var key = (observation.Source, entry.Update);
                 if (revisions.GetValueOrDefault(key) > entry.Revision)
                 {
-                    yield return Say(it, $"revision {entry.Revision} of {entry.Update} after {revisions[key]}");
+                    yield return Say(
+                        observation,
+                        $"revision {entry.Revision} of {entry.Update} after {revisions[key]}"
+                    );
                 }
 
                 revisions[key] = entry.Revision;

@@ -206,5 +206,5 @@ internal sealed class Visitor(IGrainFactory grains, Book book, int number, Known
 
     private ImmutableArray<T> Some<T>(ImmutableArray<T> of) => [.. of.Where(_ => _random.Next(2) == 0)];
 
-    private ImmutableArray<T>? Perhaps<T>(ImmutableArray<T> it) => _random.Next(2) == 0 ? it : null;
+    private ImmutableArray<T>? Perhaps<T>(ImmutableArray<T> values) => _random.Next(2) == 0 ? values : null;
 }

@@ -171,7 +171,7 @@ internal sealed class Watcher(IGrainFactory grains, Book book, int number, Known
             new(number, by, source, feed, began, book.Now(), version, [.. entries.Where(it => Book.IsOurs(it.Update))])
         );
 
-    public static Caller Reader(OrganisationId of) => new(null, of, Role.Reader, [], null);
+    public static Caller Reader(OrganisationId of) => TestCaller.Reader(of);
 
     private static Shown Of(FeedEntry entry) =>
         new(

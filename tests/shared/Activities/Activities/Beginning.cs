@@ -22,7 +22,7 @@ internal static class Beginning
                     starts,
                     reason = "Vi begynner tidligere",
                 },
-                ("If-Match", "*")
+                IfMatch.Any
             );
             if (moved.Status == 200 || moved.Code != "shape.needs_date")
             {

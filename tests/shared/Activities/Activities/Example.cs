@@ -52,9 +52,9 @@ internal static class Example
         .After(it => it.Confirm(Editor(Sagatun), null, Noon));
     public static readonly Activity Opened = Confirmed.After(it => it.Open(Editor(Sagatun), null, Noon));
 
-    public static Caller Reader(OrganisationId of) => new(null, of, Role.Reader, [], null);
+    public static Caller Reader(OrganisationId of) => TestCaller.Reader(of);
 
-    public static Caller Editor(OrganisationId of) => new(null, of, Role.Editor, [], null);
+    public static Caller Editor(OrganisationId of) => TestCaller.Editor(of);
 
     public static Caller Person(int number, OrganisationId? of = null) =>
         new(new PersonId($"per-{number:00000000}"), of, of is null ? Role.None : Role.Reader, [], null);
@@ -82,13 +82,13 @@ internal static class Example
     ) => new(mode, party, shareOf, null, null);
 
     public static Activity Come(
-        this Activity it,
+        this Activity current,
         int number,
         AttendanceMode mode = AttendanceMode.Physical,
         int party = 1,
         OrganisationId? shareOf = null
     ) =>
-        it.After(activity =>
+        current.After(activity =>
             activity.Register(Person(number, shareOf), Id(number), Come(mode, party, shareOf), [], Noon)
         );
 

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Text;
 using System.Text.Json;
+using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Faults.Kills;
 
@@ -183,20 +184,7 @@ internal sealed class Ledger(IReadOnlyDictionary<string, string> keys, string na
             keys.Keys.ElementAt((number + 1) % keys.Count)
         );
         var body = JsonSerializer.Serialize(
-            new
-            {
-                owner = centre,
-                inviteCentres = new[] { invited },
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = $"Nr. {number}",
-                        body = $"Sak {number} fra {centre}.",
-                    },
-                },
-            }
+            ExampleItems.Update(centre, $"Nr. {number}", body: $"Sak {number} fra {centre}.", inviteCentres: [invited])
         );
         Posting posting = new(new(centre, "/v1/updates", $"{name}-{number}-draft", null, body), invited);
         _postings.Enqueue(posting);

@@ -278,22 +278,7 @@ public partial class RunningGateway : IAsyncLifetime
         string title = "Nytt",
         string[]? invite = null,
         string[]? topics = null
-    ) =>
-        new
-        {
-            owner,
-            texts = new[]
-            {
-                new
-                {
-                    language = "nb",
-                    title,
-                    body = "Tekst.",
-                },
-            },
-            inviteCentres = invite ?? [],
-            topics = topics ?? [],
-        };
+    ) => ExampleItems.Update(owner, title, inviteCentres: invite ?? [], topics: topics ?? []);
 
     /// <summary>A published update of a centre.</summary>
     internal static async Task<Reply> Published(

@@ -47,10 +47,10 @@ internal static class Papers
 
         StringBuilder file = new("%PDF-1.4\n");
         List<int> places = [];
-        foreach (var (number, it) in objects.Index())
+        foreach (var (number, pdfObject) in objects.Index())
         {
             places.Add(file.Length);
-            file.Append(CultureInfo.InvariantCulture, $"{number + 1} 0 obj\n{it}\nendobj\n");
+            file.Append(CultureInfo.InvariantCulture, $"{number + 1} 0 obj\n{pdfObject}\nendobj\n");
         }
 
         var table = file.Length;
@@ -64,14 +64,18 @@ internal static class Papers
     }
 
     /// <summary>A Word document with a paragraph for each text.</summary>
-    public static byte[] Word(params string[] paragraphs) =>
-        Zip(
+    public static byte[] Word(params string[] paragraphs)
+    {
+        var body = string.Concat(
+            paragraphs.Select(it => $"<w:p><w:r><w:t>{WebUtility.HtmlEncode(it)}</w:t></w:r></w:p>")
+        );
+        return Zip(
             "word/document.xml",
             $"""
-        <w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"><w:body>{string.Concat(
-            paragraphs.Select(it => $"<w:p><w:r><w:t>{WebUtility.HtmlEncode(it)}</w:t></w:r></w:p>"))}</w:body></w:document>
-        """
+            <w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"><w:body>{body}</w:body></w:document>
+            """
         );
+    }
 
     /// <summary>An archive with one file.</summary>
     public static byte[] Zip(string name, string content) => Zip((name, content));

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Sources;
 internal static class OnThisMachine
 {
     public static IServiceCollection Stay(IServiceCollection services) =>
-        services.AddSingleton(it => new CheckedConnections(it.GetRequiredService<OutboundOptions>())
+        services.AddSingleton(provider => new CheckedConnections(provider.GetRequiredService<OutboundOptions>())
         {
             Resolve = Resolve,
             Open = Open,

@@ -36,10 +36,10 @@ internal static class WrittenTexts
         of.ValueKind switch
         {
             JsonValueKind.Object => of.EnumerateObject()
-                .SelectMany(it =>
-                    it.Value.ValueKind == JsonValueKind.String && it.Name is "body" or "text" or "summary"
-                        ? [it.Value.GetString()!]
-                        : Bodies(it.Value)
+                .SelectMany(property =>
+                    property.Value.ValueKind == JsonValueKind.String && property.Name is "body" or "text" or "summary"
+                        ? [property.Value.GetString()!]
+                        : Bodies(property.Value)
                 ),
             JsonValueKind.Array => of.EnumerateArray().SelectMany(Bodies),
             _ => [],

@@ -115,24 +115,14 @@ public class ReadingTheFigures(RunningGateway gateway)
     {
         var proposed = await gateway.Operator.Post(
             "/v1/activities",
-            new
-            {
-                owner,
-                kind = "seminar",
-                title = "Fagdag",
-                format = "physical",
-                period = "2022-10",
-                pools = new { physical = new { capacity = 10 } },
-            }
+            ExampleItems.Activity(owner, title: "Fagdag", kind: "seminar", seats: 10, period: "2022-10")
         );
         Assert.Equal(201, proposed.Status);
         foreach (var step in new[] { "confirm", "hold" })
         {
             Assert.Equal(
                 200,
-                (
-                    await gateway.Operator.Post($"/v1/activities/{proposed.Text("id")}/{step}", null, ("If-Match", "*"))
-                ).Status
+                (await gateway.Operator.Post($"/v1/activities/{proposed.Text("id")}/{step}", null, IfMatch.Any)).Status
             );
         }
     }

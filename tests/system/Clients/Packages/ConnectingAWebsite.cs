@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.ApiClient;
 using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Pictures;
 using NetworkBackend.Tests.Start;
 
@@ -86,7 +87,7 @@ public class ConnectingAWebsite(Sandbox sandbox)
 
         // The website gets new ids, after staff have edited a post.
         var edited = (await client.ExternalUpdates.GetAsync(owner, "1")).Id;
-        await sandbox.Operator.Patch($"/v1/updates/{edited}", new { byline = "Redaksjonen" }, ("If-Match", "*"));
+        await sandbox.Operator.Patch($"/v1/updates/{edited}", new { byline = "Redaksjonen" }, IfMatch.Any);
         Post[] moved = [.. posts[..3].Select(it => it with { Id = $"ny-{it.Id}" })];
         await driver(key).Mirror(owner, moved);
         Assert.Equal(["Sak 2", "Rettet"], await Titles());

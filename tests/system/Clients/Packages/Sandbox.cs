@@ -64,23 +64,13 @@ public sealed class Sandbox : IAsyncLifetime
         var id = (
             await Operator.Post(
                 "/v1/activities",
-                new
-                {
-                    owner = "kbt",
-                    kind = "course",
-                    title = "Kurs",
-                    place = "Hamar",
-                    format = "physical",
-                    starts = "2099-05-06T10:00",
-                    ends = "2099-05-06T12:00",
-                    pools = new { physical = new { capacity } },
-                }
+                ExampleItems.Activity("kbt", "2099-05-06T10:00", "2099-05-06T12:00", seats: capacity, place: "Hamar")
             )
-        ).IsStatus(201).Text("id");
-        (await Operator.Post($"/v1/activities/{id}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(
-            200
-        );
-        (await Operator.Post($"/v1/activities/{id}/open", null, ("If-Match", "*"))).IsStatus(200);
+        )
+            .IsStatus(201)
+            .Text("id");
+        (await Operator.Post($"/v1/activities/{id}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
+        (await Operator.Post($"/v1/activities/{id}/open", null, IfMatch.Any)).IsStatus(200);
         return id;
     }
 

@@ -8,7 +8,6 @@ namespace NetworkBackend.Tests.Clients.Packages;
 [Collection("clients")]
 public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
     private readonly string _folder = Databases.Folder();
 
     private string[] Copies => [Path.Combine(_folder, "csharp"), Path.Combine(_folder, "typescript")];
@@ -100,14 +99,14 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
         return async () =>
         {
             var staff = sandbox.Operator;
-            (await staff.Post($"/v1/updates/{withdrawn}/withdraw", new { reason = "Feil" }, anyVersion)).IsStatus(200);
+            (await staff.Post($"/v1/updates/{withdrawn}/withdraw", new { reason = "Feil" }, IfMatch.Any)).IsStatus(200);
             (
-                await staff.Put($"/v1/updates/{redacted}/texts/nb", new { title = "Uten navn", body = "" }, anyVersion)
+                await staff.Put($"/v1/updates/{redacted}/texts/nb", new { title = "Uten navn", body = "" }, IfMatch.Any)
             ).IsStatus(200);
             (await staff.Post($"/v1/updates/{redacted}/redactions", new { revision = 1, reason = "Et navn" })).IsStatus(
                 200
             );
-            (await staff.Patch($"/v1/activities/{unlisted}", new { listed = false }, anyVersion)).IsStatus(200);
+            (await staff.Patch($"/v1/activities/{unlisted}", new { listed = false }, IfMatch.Any)).IsStatus(200);
             var times = new[]
             {
                 new
@@ -118,7 +117,7 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
                 },
             };
             (
-                await staff.Put("/v1/centres/eksempel-mjosa/hours", new { times, visits = "walk-in" }, anyVersion)
+                await staff.Put("/v1/centres/eksempel-mjosa/hours", new { times, visits = "walk-in" }, IfMatch.Any)
             ).IsStatus(200);
         };
     }
@@ -146,15 +145,7 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
                 new { members = new[] { new { member = "klepp", role = "member" } } }
             )
         ).IsStatus(200);
-        var texts = new[]
-        {
-            new
-            {
-                language = "nb",
-                title = "Veileder",
-                body = "Tekst.",
-            },
-        };
+        var texts = ExampleItems.InBokmal("Veileder", "Tekst.");
         var guide = new
         {
             owner = "klepp",
@@ -166,20 +157,20 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
         var activity = (
             await staff.Post(
                 "/v1/activities",
-                new
-                {
-                    owner = "klepp",
-                    network = "fjorden",
-                    kind = "seminar",
-                    title = "Fagdag",
-                    format = "physical",
-                    starts = "2099-09-15T07:00:00Z",
-                    ends = "2099-09-15T14:00:00Z",
-                    pools = new { physical = new { capacity = 10 } },
-                }
+                ExampleItems.Activity(
+                    "klepp",
+                    "2099-09-15T07:00:00Z",
+                    "2099-09-15T14:00:00Z",
+                    "Fagdag",
+                    kind: "seminar",
+                    seats: 10,
+                    network: "fjorden"
+                )
             )
-        ).IsStatus(201).Text("id");
-        (await staff.Post($"/v1/activities/{activity}/confirm", null, anyVersion)).IsStatus(200);
+        )
+            .IsStatus(201)
+            .Text("id");
+        (await staff.Post($"/v1/activities/{activity}/confirm", null, IfMatch.Any)).IsStatus(200);
         return async () =>
         {
             staff = sandbox.Operator; // A restarted server has another address.

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
 
@@ -90,16 +91,7 @@ public class SendingThroughPostfix
         var starts = TestClock.Now.AddDays(30);
         using var made = await by.PostAsJsonAsync(
             "/v1/activities",
-            new
-            {
-                owner = "kbt",
-                kind = "course",
-                title = "Kurs",
-                format = "physical",
-                starts,
-                ends = starts.AddHours(3),
-                pools = new { physical = new { capacity = 50 } },
-            }
+            ExampleItems.Activity("kbt", starts, starts.AddHours(3), seats: 50)
         );
         var there =
             $"/v1/activities/{(await made.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id").GetString()}";

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text.Json;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
 
@@ -130,17 +131,7 @@ public class DyingInTheMiddleOfASubmission
 
         using HttpClient kbt = server.With(keys["kbt"]),
             varres = server.With(keys["varres"]);
-        var found = await Posted(
-            kbt,
-            "/v1/consultations",
-            new
-            {
-                owner = "kbt",
-                title = "NOU",
-                issuer = "Departementet",
-                deadline = "2099-03-01T12:00",
-            }
-        );
+        var found = await Posted(kbt, "/v1/consultations", ExampleItems.Consultation("kbt"));
         var there = $"/v1/consultations/{found.GetProperty("id").GetString()}";
         await Posted(kbt, $"{there}/open", null);
         object[] sections = [new { title = "En", text = "Vi støtter det." }];

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
 
@@ -121,17 +122,15 @@ public class DyingWhileAnActivityIsTold
         var day = await Post(
             kbt,
             "/v1/activities",
-            new
-            {
-                owner = "kbt",
-                kind = "seminar",
-                title = "Fagdag",
-                format = "digital",
-                organisers = new[] { "varres", "bikuben" },
-                starts = "2099-09-15T09:00",
-                ends = "2099-09-15T16:00",
-                pools = new { digital = new { } },
-            }
+            ExampleItems.Activity(
+                "kbt",
+                "2099-09-15T09:00",
+                "2099-09-15T16:00",
+                "Fagdag",
+                kind: "seminar",
+                format: "digital",
+                organisers: ["varres", "bikuben"]
+            )
         );
         var there = $"/v1/activities/{day.GetProperty("id").GetString()}";
         await Post(varres, $"{there}/organisers/varres/accept", null);

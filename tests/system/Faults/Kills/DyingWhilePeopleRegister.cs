@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
 
@@ -164,16 +165,7 @@ public class DyingWhilePeopleRegister
         var activity = await Post(
             by,
             "/v1/activities",
-            new
-            {
-                owner = "kbt",
-                kind = "course",
-                title = "Kurs",
-                format = "physical",
-                starts,
-                ends = starts.AddHours(3),
-                pools = new { physical = new { capacity = seats } },
-            },
+            ExampleItems.Activity("kbt", starts, starts.AddHours(3), seats: seats),
             "activity"
         );
         var there = $"/v1/activities/{Text(activity.Json, "id")}";

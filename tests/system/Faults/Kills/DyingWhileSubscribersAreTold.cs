@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Push;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
@@ -97,19 +98,7 @@ public class DyingWhileSubscribersAreTold
     {
         using var drafted = await by.PostAsJsonAsync(
             "/v1/updates",
-            new
-            {
-                owner = "kbt",
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title,
-                        body = "Kom innom.",
-                    },
-                },
-            }
+            ExampleItems.Update("kbt", title, body: "Kom innom.")
         );
         Assert.Equal(HttpStatusCode.Created, drafted.StatusCode);
         using HttpRequestMessage publish = new(HttpMethod.Post, $"{drafted.Headers.Location!.OriginalString}/publish");

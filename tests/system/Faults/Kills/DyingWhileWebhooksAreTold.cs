@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
 using NetworkBackend.Tests.Webhooks;
@@ -109,19 +110,7 @@ public class DyingWhileWebhooksAreTold
     {
         using var drafted = await by.PostAsJsonAsync(
             "/v1/updates",
-            new
-            {
-                owner = "kbt",
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title,
-                        body = "Kom innom.",
-                    },
-                },
-            }
+            ExampleItems.Update("kbt", title, body: "Kom innom.")
         );
         using HttpRequestMessage publish = new(HttpMethod.Post, $"{drafted.Headers.Location!.OriginalString}/publish");
         publish.Headers.TryAddWithoutValidation("If-Match", drafted.Headers.ETag!.ToString());

@@ -39,8 +39,8 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
         operation.TryGetProperty("deprecated", out var deprecated)
         && deprecated.ValueKind == JsonValueKind.True
         && Successes(operation, before)
-            .All(it =>
-                it.Response.TryGetProperty("headers", out var fields)
+            .All(success =>
+                success.Response.TryGetProperty("headers", out var fields)
                 && Deprecation.Fields.All(it => fields.TryGetProperty(it, out var _))
             );
 
@@ -158,9 +158,9 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
     )
     {
         var (had, has) = (Members(old, "content"), Members(now, "content"));
-        return had.SelectMany(it =>
-            !has.TryGetValue(it.Key, out var left) ? [$"{at} is not {it.Key} any more"]
-            : it.Value.TryGetProperty("schema", out var schema) && left.TryGetProperty("schema", out var other)
+        return had.SelectMany(mediaType =>
+            !has.TryGetValue(mediaType.Key, out var left) ? [$"{at} is not {mediaType.Key} any more"]
+            : mediaType.Value.TryGetProperty("schema", out var schema) && left.TryGetProperty("schema", out var other)
                 ? compare(schema, other, at)
             : []
         );

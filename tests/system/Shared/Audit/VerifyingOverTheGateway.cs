@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
 
@@ -98,20 +99,7 @@ public class VerifyingOverTheGateway
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "sagatun")).StatusCode);
         var draft = await server.Operator.PostAsJsonAsync(
             "/v1/updates",
-            new
-            {
-                owner = "kbt",
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Nytt",
-                        body = "Noe",
-                    },
-                },
-                inviteCentres = new[] { "sagatun" },
-            }
+            ExampleItems.Update("kbt", body: "Noe", inviteCentres: ["sagatun"])
         );
         var id = (await draft.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id").GetString()!;
         using var publish = new HttpRequestMessage(HttpMethod.Post, $"/v1/updates/{id}/publish");

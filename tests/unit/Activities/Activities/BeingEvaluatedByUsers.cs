@@ -66,7 +66,7 @@ public class BeingEvaluatedByUsers
     [Fact]
     public void leaves_it_an_outsider()
     {
-        Callers.Caller leader = new(null, Bikuben, Callers.Role.Leader, [], null);
+        var leader = TestCaller.Leader(Bikuben);
         Assert.Equal("activity.not_organiser", opened.ForOrganisers(leader)?.Code);
         Assert.False(opened.IsCoOrganiser(leader));
     }

@@ -120,9 +120,11 @@ public class OffersRunningOut
     public void never_outlast_the_beginning()
     {
         var late = Starts.AddHours(-1);
-        var it = OpenWith(new(new(1, []), null, null)).Come([1, 2, 3]).After(it => it.Cancel(Id(1), true, late));
-        Assert.Equal(Starts, it.Of(2).OfferUntil);
-        var over = it.After(activity => activity.Due(Starts));
+        var withOffer = OpenWith(new(new(1, []), null, null))
+            .Come([1, 2, 3])
+            .After(activity => activity.Cancel(Id(1), true, late));
+        Assert.Equal(Starts, withOffer.Of(2).OfferUntil);
+        var over = withOffer.After(activity => activity.Due(Starts));
         Assert.Equal((RegistrationState.Cancelled, RegistrationState.Waitlisted), (over.Of(2).State, over.Of(3).State));
     }
 

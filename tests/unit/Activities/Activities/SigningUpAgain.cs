@@ -94,8 +94,8 @@ public class SigningUpAgain
 internal static class Repeating
 {
     /// <summary>Number 1 signs up again, as another number.</summary>
-    public static Activity Again(this Activity it, int number, bool isKnown = false) =>
-        it.After(activity => activity.Register(Person(number), Id(number), Come(), [], Noon, new(Id(1), isKnown)));
+    public static Activity Again(this Activity current, int number, bool isKnown = false) =>
+        current.After(activity => activity.Register(Person(number), Id(number), Come(), [], Noon, new(Id(1), isKnown)));
 
     /// <summary>The same as releases before 0.6.0 recorded it.</summary>
     public static Activity Concealed(this Activity activity, int number, int party = 1) =>

@@ -97,13 +97,15 @@ public class SnapshotsOfSeats
 
     private static (string What, Func<Activity, Decision<ActivityEvent>> Decide) Command(
         Random random,
-        Activity it,
+        Activity current,
         int step,
         DateTimeOffset now
     )
     {
         var (id, mode) = (
-            it.Seats.All.IsEmpty ? Id(0) : it.Seats.All.Values.ElementAt(random.Next(it.Seats.All.Count)).Id,
+            current.Seats.All.IsEmpty
+                ? Id(0)
+                : current.Seats.All.Values.ElementAt(random.Next(current.Seats.All.Count)).Id,
             (AttendanceMode)random.Next(2)
         );
         var (party, seats, large) = (
@@ -112,7 +114,7 @@ public class SnapshotsOfSeats
             random.Next(1, 5)
         );
         OrganisationId? share = random.Next(4) == 0 ? Kbt : null;
-        var offered = it.Seats.All.Values.FirstOrDefault(one => one.State == RegistrationState.Offered)?.Id ?? id;
+        var offered = current.Seats.All.Values.FirstOrDefault(one => one.State == RegistrationState.Offered)?.Id ?? id;
         return random.Next(24) switch
         {
             < 10 => ("register", activity =>

@@ -54,9 +54,15 @@ internal static class OfficeFiles
     public static string Data(params string[] rows) => $"<sheetData>{string.Concat(rows)}</sheetData>";
 
     /// <summary>A row of a sheet. Its cells are texts between semicolons, or XML.</summary>
-    public static string Row(string cells, string attributes = "", int style = 0) =>
-        $"<row {attributes}>{string.Concat(
-        cells.Split(';').Select(it => it.StartsWith('<') ? it : $"<c t='inlineStr' s='{style}'><is><t>{it}</t></is></c>"))}</row>";
+    public static string Row(string cells, string attributes = "", int style = 0)
+    {
+        var content = string.Concat(
+            cells
+                .Split(';')
+                .Select(it => it.StartsWith('<') ? it : $"<c t='inlineStr' s='{style}'><is><t>{it}</t></is></c>")
+        );
+        return $"<row {attributes}>{content}</row>";
+    }
 
     public static string Merged(params string[] areas) =>
         $"<mergeCells>{string.Concat(areas.Select(it => $"<mergeCell ref='{it}'/>"))}</mergeCells>";
@@ -79,9 +85,13 @@ internal static class OfficeFiles
     public static string Table(params string[] rows) => $"<w:tbl>{string.Concat(rows)}</w:tbl>";
 
     /// <summary>A row of a table. Its cells are texts between semicolons, or the XML of what is in them.</summary>
-    public static string TableRow(string cells, string look = "", string properties = "") =>
-        $"<w:tr><w:trPr>{properties}</w:trPr>{string.Concat(
-        cells.Split(';').Select(it => $"<w:tc>{(it.StartsWith('<') ? it : $"<w:p>{Run(it, look)}</w:p>")}</w:tc>"))}</w:tr>";
+    public static string TableRow(string cells, string look = "", string properties = "")
+    {
+        var content = string.Concat(
+            cells.Split(';').Select(it => $"<w:tc>{(it.StartsWith('<') ? it : $"<w:p>{Run(it, look)}</w:p>")}</w:tc>")
+        );
+        return $"<w:tr><w:trPr>{properties}</w:trPr>{content}</w:tr>";
+    }
 
     public static string Run(string text, string look = "") => $"<w:r><w:rPr>{look}</w:rPr><w:t>{text}</w:t></w:r>";
 

@@ -186,18 +186,18 @@ public class ReadingDaysAndTimes
             .ToArray();
 
         Assert.InRange(read.Length, 120, 149);
-        Assert.All(read, it =>
+        Assert.All(read, sample =>
         {
-            var (times, time) = (it.Read.Times, it.Read.Times.Times[0]);
+            var (times, time) = (sample.Read.Times, sample.Read.Times.Times[0]);
             var all = Enumerable
-                .Range(0, times.Until!.Value.DayNumber - it.Day.DayNumber + 1)
-                .Select(it.Day.AddDays)
+                .Range(0, times.Until!.Value.DayNumber - sample.Day.DayNumber + 1)
+                .Select(sample.Day.AddDays)
                 .Where(day => time.Days.Contains(day.DayOfWeek));
             Assert.Equal(
                 all.Where(day => ISOWeek.GetWeekOfYear(day) % 2 == remainder),
                 all.Where(day => times.Applies(day) && time.Falls(day, times.From))
             );
-            Assert.Equal(RemarkKind.EndsWithWeek53, Assert.Single(it.Read.Remarks).Kind);
+            Assert.Equal(RemarkKind.EndsWithWeek53, Assert.Single(sample.Read.Remarks).Kind);
         });
     }
 }

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Offerings;
 public class DecidingOnAnOffering
 {
     private static readonly DateTimeOffset now = new(2026, 12, 21, 12, 0, 0, TimeSpan.Zero);
-    private static readonly Caller editor = new(new("per-aaaaaaaa"), new("sagatun"), Role.Editor, [], null);
+    private static readonly Caller editor = TestCaller.Editor(new("sagatun"), new("per-aaaaaaaa"));
     private static readonly Caller stranger = editor with { Organisation = new("kbt") };
 
     private static readonly OfferingFacts group = new(
@@ -29,7 +29,7 @@ public class DecidingOnAnOffering
 
     private static readonly Offering published = After(
         Offering.None,
-        Offering.None.Create(editor, new("sagatun"), group, publish: true, now)
+        Offering.None.Create(editor, new("sagatun"), Prepared(group), publish: true, now)
     );
 
     [Fact]
@@ -69,19 +69,19 @@ public class DecidingOnAnOffering
     {
         var ended = After(published, published.Move(editor, OfferingState.Ended, now));
         var right = group with { Price = "1", Texts = [new("nn", "Gruppa", "")] };
-        var corrected = After(ended, ended.Correct(editor, right, now));
+        var corrected = After(ended, ended.Correct(editor, Prepared(right), now));
 
         Assert.Equal((OfferingState.Ended, "1"), (corrected.State, corrected.Facts!.Price));
-        Assert.Empty(corrected.Correct(editor, right, now).Events);
+        Assert.Empty(corrected.Correct(editor, Prepared(right), now).Events);
         Assert.Equal(
             OfferingRefusals.Ended,
-            ended.Correct(editor, right with { Times = WeeklyTimes.None }, now).Refusal
+            ended.Correct(editor, Prepared(right with { Times = WeeklyTimes.None }), now).Refusal
         );
         Assert.Equal(
             OfferingRefusals.NotAnEditor,
-            ended.Correct(editor with { Role = Role.Reader }, right, now).Refusal
+            ended.Correct(editor with { Role = Role.Reader }, Prepared(right), now).Refusal
         );
-        Assert.Equal(OfferingRefusals.NotFound, ended.Correct(stranger, right, now).Refusal);
+        Assert.Equal(OfferingRefusals.NotFound, ended.Correct(stranger, Prepared(right), now).Refusal);
     }
 
     [Theory]
@@ -115,9 +115,12 @@ public class DecidingOnAnOffering
         Assert.Equal(OfferingRefusals.NotAnEditor, published.Change(stranger, group with { Price = "1" }, now).Refusal);
         Assert.Equal(
             OfferingRefusals.NotAnEditor,
-            Offering.None.Create(stranger, new("sagatun"), group, publish: false, now).Refusal
+            Offering.None.Create(stranger, new("sagatun"), Prepared(group), publish: false, now).Refusal
         );
-        var draft = After(Offering.None, Offering.None.Create(editor, new("sagatun"), group, publish: false, now));
+        var draft = After(
+            Offering.None,
+            Offering.None.Create(editor, new("sagatun"), Prepared(group), publish: false, now)
+        );
         Assert.Equal(OfferingRefusals.NotFound, draft.Move(stranger, OfferingState.Published, now).Refusal);
         Assert.False(draft.IsSeenBy(Caller.Public));
     }
@@ -141,7 +144,7 @@ public class DecidingOnAnOffering
         Assert.Empty(OfferingCounts.Years(Counted(counted, new(2026, 12, 28), 1).Counts, new(2027, 2, 1)));
         Assert.Empty(OfferingCounts.For(stranger, new("sagatun"), counted.Counts));
         Assert.Equal(3, OfferingCounts.For(editor, new("sagatun"), counted.Counts).Length);
-        Assert.Equal(2, After(counted, counted.Restore(editor, group, new(2027, 1, 4), now)).Counts.Length);
+        Assert.Equal(2, After(counted, counted.Restore(editor, Prepared(group), new(2027, 1, 4), now)).Counts.Length);
     }
 
     [Fact]
@@ -187,10 +190,7 @@ public class DecidingOnAnOffering
             Offering.None.Create(
                 editor,
                 new("sagatun"),
-                group with
-                {
-                    MembersOf = [new("recovery")],
-                },
+                Prepared(group with { MembersOf = [new("recovery")] }),
                 publish: true,
                 now
             )
@@ -222,4 +222,6 @@ public class DecidingOnAnOffering
         decision.Refusal is null
             ? decision.Events.Aggregate(before, (state, change) => state.With(change))
             : throw new InvalidOperationException(decision.Refusal.Code);
+
+    private static PreparedOffering Prepared(OfferingFacts facts) => new(facts, Hashed: facts, Stored: null);
 }

@@ -1,5 +1,4 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
@@ -49,7 +48,7 @@ public class ShowingAnOffering
 
     [Fact]
     public void to_members_waits_until_it_is_published() =>
-        Assert.False(draftForMembers.IsSeenBy(new Caller(null, new("kbt"), Role.Editor, [], null), isMember: true));
+        Assert.False(draftForMembers.IsSeenBy(TestCaller.Editor(new("kbt")), isMember: true));
 
     [Theory]
     [InlineData(false, true)]

@@ -49,12 +49,12 @@ public class FindingNumbers(ITestOutputHelper output)
             .. new[] { MadeUp.HelpNumber(8), MadeUp.HelpNumber(9) }.SelectMany(it =>
                 new[] { it, MadeUp.Grouped(it, " ", 6, 5), MadeUp.Grouped(it, "-", 6, 5), $"FH-nummer {it}" }
             ),
-            .. new[] { MadeUp.ImmigrationNumber(1901), MadeUp.ImmigrationNumber(2099) }.SelectMany(it =>
+            .. new[] { MadeUp.ImmigrationNumber(1901), MadeUp.ImmigrationNumber(2099) }.SelectMany(number =>
                 new[]
                 {
-                    it,
-                    $"DUF-nr. {MadeUp.Grouped(it, " ", 4, 6, 2)}",
-                    $"dufnummer: {MadeUp.Grouped(it, " ", 4, 8)}",
+                    number,
+                    $"DUF-nr. {MadeUp.Grouped(number, " ", 4, 6, 2)}",
+                    $"dufnummer: {MadeUp.Grouped(number, " ", 4, 8)}",
                 }
             ),
         ];
@@ -248,13 +248,13 @@ public class FindingNumbers(ITestOutputHelper output)
         Assert.Empty(missed);
     }
 
-    private static IEnumerable<string> Sentences(string it) =>
+    private static IEnumerable<string> Sentences(string number) =>
         [
-            it,
-            $"Vi viser til {it}.",
-            $"- {it}\n- neste",
-            $"Det står ({it}) i teksten fra 2023, på side 4.",
-            $"Sjå {it}; det gjeld alle 14 kommunane.",
+            number,
+            $"Vi viser til {number}.",
+            $"- {number}\n- neste",
+            $"Det står ({number}) i teksten fra 2023, på side 4.",
+            $"Sjå {number}; det gjeld alle 14 kommunane.",
         ];
 
     private static ImmutableArray<Finding> Run(string text) => PersonalDataCheck.Run(text, secret);

@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.Webhooks;
 
 public class RegisteringAWebhook
 {
-    private static readonly Caller editor = new(Person: null, new("kbt"), Role.Editor, Scopes: [], Key: null);
+    private static readonly Caller editor = TestCaller.Editor(new("kbt"));
     private static readonly WebhookDraft draft = new(
         editor.Organisation,
         "https://example.org/hook",

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Files;
 public class DecidingOnAFile
 {
     private static readonly FileId id = new("fil-bbbbbbbbbbbb");
-    private static readonly Caller editor = new(null, new("sagatun"), Role.Editor, [], null);
+    private static readonly Caller editor = TestCaller.Editor(new("sagatun"));
     private static readonly StoredFile stored = StoredFile.None with { Owner = new("sagatun") };
     private static readonly ReplacedFile earlier = new(new("sagatun"), new("fil-aaaaaaaaaaaa"), Last: 2);
 

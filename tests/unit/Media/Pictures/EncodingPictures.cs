@@ -25,10 +25,8 @@ public class EncodingPictures
         var file = Assert.Single(PictureEncoder.Encode(Drawings.Turned(80, 40)).Files);
 
         Assert.Equal((40, 80), (file.Width, file.Height));
-        var (top, bottom) = (
-            Drawings.At(file.Content.AsSpan(), 0.5, 0.2),
-            Drawings.At(file.Content.AsSpan(), 0.5, 0.8)
-        );
+        var top = Drawings.At(file.Content.AsSpan(), 0.5, 0.2);
+        var bottom = Drawings.At(file.Content.AsSpan(), 0.5, 0.8);
         Assert.True(top.Red > 200 && bottom.Blue > 200, $"the top is {top}, the bottom {bottom}");
         Assert.Equal(-1, file.Content.AsSpan().IndexOf("Exif"u8));
     }
@@ -96,10 +94,10 @@ public class EncodingPictures
     private static byte[] Checksum(byte[] of)
     {
         var crc =
-            of.Aggregate(uint.MaxValue, (sum, it) =>
+            of.Aggregate(uint.MaxValue, (sum, octet) =>
                 Enumerable
                     .Range(0, 8)
-                    .Aggregate(sum ^ it, (now, _) => (now & 1) == 0 ? now >> 1 : (now >> 1) ^ 0xedb88320)
+                    .Aggregate(sum ^ octet, (now, _) => (now & 1) == 0 ? now >> 1 : (now >> 1) ^ 0xedb88320)
             ) ^ uint.MaxValue;
         return [(byte)(crc >> 24), (byte)(crc >> 16), (byte)(crc >> 8), (byte)crc];
     }

@@ -53,7 +53,7 @@ public class TakingItemsIn
             proposed.Dismiss(As(Role.Editor, "kbt"), kbt, new(pair.Into, pair.Imported)).Refusal?.Code
         );
 
-    private static Caller As(Role role, string organisation) => new(null, new(organisation), role, [], null);
+    private static Caller As(Role role, string organisation) => TestCaller.As(role, new(organisation));
 
     private static CentreIntake After(CentreIntake intake, Decision<IntakeEvent> decision) =>
         decision.Events.Aggregate(intake, (it, change) => it.With(change));

@@ -11,8 +11,20 @@ public class DecidingAboutASource
     private static readonly OrganisationId kbt = new("kbt");
     private static readonly DateTimeOffset noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
     private static readonly SourceDraft draft = new(kbt, "https://example.org/feed", "Siden vår", "nb", false);
-    private static readonly SourceChange nothing = new(null, null, null, null, null);
-    private static readonly SourceAttempt well = new(null, 0, false, null, null);
+    private static readonly SourceChange nothing = new(
+        Address: null,
+        Label: null,
+        Language: null,
+        IsHeld: null,
+        IsStopped: null
+    );
+    private static readonly SourceAttempt well = new(
+        Failure: null,
+        Failures: 0,
+        IsGone: false,
+        MovedTo: null,
+        SilentSince: null
+    );
     private static readonly Source unread = After(
         Source.None,
         Source.None.Register(As(Role.Editor, "kbt"), draft, true, noon)
@@ -20,7 +32,7 @@ public class DecidingAboutASource
     private static readonly Source healthy = After(unread, unread.Judge(well));
     private static readonly Source stopped = After(
         healthy,
-        healthy.Change(As(Role.Editor, "kbt"), nothing with { IsStopped = true })
+        healthy.Change(As(Role.Editor, "kbt"), nothing with { IsStopped = true }, closedCentres: [])
     );
     private static readonly Source removed = After(healthy, healthy.Remove(As(Role.Editor, "kbt")));
 
@@ -44,7 +56,10 @@ public class DecidingAboutASource
             code,
             Source.None.Register(As(Role.Editor, "kbt"), draft with { Address = address }, true, noon).Refusal?.Code
         );
-        Assert.Equal(code, healthy.Change(As(Role.Editor, "kbt"), nothing with { Address = address }).Refusal?.Code);
+        Assert.Equal(
+            code,
+            healthy.Change(As(Role.Editor, "kbt"), nothing with { Address = address }, closedCentres: []).Refusal?.Code
+        );
     }
 
     [Fact]
@@ -95,8 +110,9 @@ public class DecidingAboutASource
     public void nobody_elses_staff_see_change_or_read_it(string organisation, Role role, string code)
     {
         var by = As(role, organisation);
-        Assert.All([healthy.Change(by, nothing).Refusal, healthy.Remove(by).Refusal, healthy.MayPoll(by)], it =>
-            Assert.Equal(code, it?.Code)
+        Assert.All(
+            [healthy.Change(by, nothing, closedCentres: []).Refusal, healthy.Remove(by).Refusal, healthy.MayPoll(by)],
+            it => Assert.Equal(code, it?.Code)
         );
     }
 
@@ -104,7 +120,11 @@ public class DecidingAboutASource
     public void a_change_to_what_is_so_already_is_none() =>
         Assert.Empty(
             healthy
-                .Change(As(Role.Editor, "kbt"), new(draft.Address, draft.Label, draft.Language, draft.IsHeld, false))
+                .Change(
+                    As(Role.Editor, "kbt"),
+                    new(draft.Address, draft.Label, draft.Language, draft.IsHeld, false),
+                    closedCentres: []
+                )
                 .Events
         );
 
@@ -144,13 +164,18 @@ public class DecidingAboutASource
     [Fact]
     public void what_is_gone_stops_until_somebody_says_otherwise()
     {
-        var gone = After(healthy, healthy.Judge(new("source.gone", 1, true, null, null)));
+        var gone = After(
+            healthy,
+            healthy.Judge(new(Failure: "source.gone", Failures: 1, IsGone: true, MovedTo: null, SilentSince: null))
+        );
         Assert.Equal((SourceState.Stopped, "source.gone"), StateOf(gone));
         Assert.Empty(gone.Judge(well).Events);
         Assert.Equal("source.is_stopped", gone.MayPoll(As(Role.Editor, "kbt"))?.Code);
         Assert.Equal(
             (SourceState.Unread, null),
-            StateOf(After(gone, gone.Change(As(Role.Editor, "kbt"), nothing with { IsStopped = false })))
+            StateOf(
+                After(gone, gone.Change(As(Role.Editor, "kbt"), nothing with { IsStopped = false }, closedCentres: []))
+            )
         );
     }
 
@@ -166,11 +191,12 @@ public class DecidingAboutASource
     public void what_is_stopped_or_removed_is_not_judged() =>
         Assert.All([stopped, removed, Source.None], it => Assert.Empty(it.Judge(Failed(9)).Events));
 
-    private static SourceAttempt Failed(int times) => new("source.timed_out", times, false, null, null);
+    private static SourceAttempt Failed(int times) =>
+        new(Failure: "source.timed_out", Failures: times, IsGone: false, MovedTo: null, SilentSince: null);
 
     private static (SourceState State, string? Reason) StateOf(Source source) => (source.State, source.Reason);
 
-    private static Caller As(Role role, string organisation) => new(null, new(organisation), role, [], null);
+    private static Caller As(Role role, string organisation) => TestCaller.As(role, new(organisation));
 
     private static Source After(Source source, Decision<SourceEvent> decision) =>
         decision.Refusal is { } refusal

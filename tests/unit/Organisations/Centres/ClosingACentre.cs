@@ -12,7 +12,19 @@ public class ClosingACentre
     private static readonly DateTimeOffset noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
     private static readonly ClosingContext quiet = new(ExpectsPeople: false, HasSources: false, IsSuccessorOpen: true);
     private static readonly Centre centre = Centre.None.With(
-        new CentreCreated(new(CentreKind.Local, "KBTT", null, null, null, null, [], [], null))
+        new CentreCreated(
+            new(
+                CentreKind.Local,
+                "KBTT",
+                Summary: null,
+                Place: null,
+                Region: null,
+                Site: null,
+                Departments: [],
+                Values: [],
+                Board: null
+            )
+        )
     );
     private static readonly Centre closed = centre.With(new CentreClosed(new(noon, right)));
 
@@ -35,10 +47,7 @@ public class ClosingACentre
 
     [Fact]
     public void is_refused_to_its_own_leader() =>
-        Assert.Equal(
-            CentreRefusals.OperatorsClose,
-            centre.Close(new(null, id, Role.Leader, [], null), id, null, quiet, noon).Refusal
-        );
+        Assert.Equal(CentreRefusals.OperatorsClose, centre.Close(TestCaller.Leader(id), id, null, quiet, noon).Refusal);
 
     [Fact]
     public void is_refused_while_people_would_come_in_vain() =>

@@ -18,12 +18,12 @@ public class PuttingACentre
         "https://kbt.no",
         ["Fagskole"],
         ["medvirkning"],
-        new(null, 7, null)
+        new(Mandate: null, Seats: 7, TermEnds: null)
     );
     private static readonly Centre centre = Centre.None.With(new CentreCreated(profile));
 
     private static Caller As(Role role, string organisation = "kbt") =>
-        new(null, new OrganisationId(organisation), role, [], null);
+        TestCaller.As(role, new OrganisationId(organisation));
 
     private static Refusal? No(CentreProfile changed) => centre.Put(As(Role.Leader), id, changed).Refusal;
 

@@ -12,11 +12,18 @@ public class IssuingAKey
     private static readonly DateTimeOffset noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
     private static readonly OrganisationId kbt = new("kbt");
     private static readonly KeyContext facts = new(true, Role.Leader);
-    private static readonly KeyRequest request = new("Nettsiden", kbt, Role.Editor, null, [], null);
+    private static readonly KeyRequest request = new(
+        "Nettsiden",
+        kbt,
+        Role.Editor,
+        Person: null,
+        Scopes: [],
+        Expires: null
+    );
     private static readonly ApiKey issued = ApiKey.None.With(new KeyIssued(request, "hash", noon));
 
     private static Caller As(Role role, string organisation = "kbt") =>
-        new(null, new OrganisationId(organisation), role, [], null);
+        TestCaller.As(role, new OrganisationId(organisation));
 
     private static Refusal? No(KeyRequest asked, Caller? by = null, KeyContext? known = null) =>
         ApiKey.None.Issue(by ?? As(Role.Leader), asked, "hash", known ?? facts, noon).Refusal;

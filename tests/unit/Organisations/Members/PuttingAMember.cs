@@ -12,7 +12,7 @@ public class PuttingAMember
     private static readonly Member member = Member.None.With(new MemberCreated(profile));
 
     private static Caller As(Role role, string organisation = "trondheim") =>
-        new(null, new OrganisationId(organisation), role, [], null);
+        TestCaller.As(role, new OrganisationId(organisation));
 
     private static Refusal? No(MemberProfile changed) => member.Put(As(Role.Leader), id, changed).Refusal;
 

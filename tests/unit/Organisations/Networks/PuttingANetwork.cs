@@ -16,7 +16,7 @@ public class PuttingANetwork
         new(2017, 12, 31)
     );
     private static readonly Network network = Network.None.With(new NetworkCreated(profile));
-    private static readonly Caller leader = new(null, new OrganisationId("kbt"), Role.Leader, [], null);
+    private static readonly Caller leader = TestCaller.Leader(new OrganisationId("kbt"));
 
     private static Refusal? No(NetworkProfile changed) => network.Put(Caller.System, changed).Refusal;
 

@@ -25,7 +25,7 @@ public class RemovingAJointText
     public void erases_the_reason_only_for_its_owner()
     {
         var removed = shown.With(shown.RemoveNetwork(network, "hash").Events);
-        Caller editor = new(null, shown.Owner, Role.Editor, [], null);
+        var editor = TestCaller.Editor(shown.Owner);
 
         var erasure = Assert.Single(removed.AcknowledgeRemoval(editor, network, Stream).Personal!.Value);
 

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.OpenDoors;
 public class WritingHours
 {
     private static readonly OrganisationId centre = new("sagatun");
-    private static readonly Caller editor = new(null, centre, Role.Editor, [], null);
+    private static readonly Caller editor = TestCaller.Editor(centre);
     private static readonly DateOnly today = new(2026, 12, 21);
     private static readonly CentreHours hours = new(
         WeeklyTimes.None with

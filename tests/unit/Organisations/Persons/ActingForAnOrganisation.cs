@@ -15,7 +15,7 @@ public class ActingForAnOrganisation
     private static readonly Person editor = registered.With(new AuthorityGranted(kbt, Role.Editor));
 
     private static Caller As(Role role, string organisation = "kbt") =>
-        new(null, new OrganisationId(organisation), role, [], null);
+        TestCaller.As(role, new OrganisationId(organisation));
 
     private static bool IsSo(Decision<PersonEvent> decision) => decision is { Refusal: null, Events.IsEmpty: true };
 

@@ -11,10 +11,9 @@ public class ErasingAPerson
     private static readonly Person registered = Person.None.With(new PersonRegistered(kbt));
     private static readonly Person editor = registered.With(new AuthorityGranted(new("varres"), Role.Editor));
     private static readonly Person erased = editor.With(new PersonErased());
-    private static readonly Caller oneself = new(id, new("varres"), Role.Editor, [], null);
+    private static readonly Caller oneself = TestCaller.Editor(new("varres"), id);
 
-    private static Caller Leader(string organisation) =>
-        new(null, new OrganisationId(organisation), Role.Leader, [], null);
+    private static Caller Leader(string organisation) => TestCaller.Leader(new OrganisationId(organisation));
 
     [Fact]
     public void is_asked_for_by_themself_or_the_operator()

@@ -10,7 +10,7 @@ public class GivingSomebodyARole
     private static readonly OrganisationId kbt = new("kbt");
     private static readonly OrganisationId varres = new("varres");
     private static readonly GrantContext facts = new(true);
-    private static readonly Caller leader = new(null, kbt, Role.Leader, [], null);
+    private static readonly Caller leader = TestCaller.Leader(kbt);
     private static readonly Person own = Person.None.With(new PersonRegistered(kbt));
     private static readonly Person operators = Person.None.With(new PersonRegistered(null));
 

@@ -15,7 +15,7 @@ public class KnowingAPerson
     private static readonly Person atBoth = moved.With(new AuthorityGranted(kbt, Role.Editor));
 
     private static Caller By(string organisation, Role role, PersonId? person = null) =>
-        new(person, new OrganisationId(organisation), role, [], null);
+        TestCaller.As(role, new OrganisationId(organisation), person);
 
     private static string? Refused(Person of, Caller by, bool operates = false) => of.Hidden(by, id, operates)?.Code;
 

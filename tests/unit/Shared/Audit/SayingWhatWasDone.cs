@@ -116,32 +116,35 @@ public class SayingWhatWasDone
     private static object Some(Type type) =>
         (Nullable.GetUnderlyingType(type) ?? type) switch
         {
-            var it when it == typeof(string) => "something",
-            var it when it == typeof(bool) => true,
-            var it when it == typeof(int) => 2,
-            var it when it == typeof(long) => 3L,
-            var it when it == typeof(DateTimeOffset) => noon,
-            var it when it == typeof(DateOnly) => new DateOnly(2026, 3, 1),
-            var it when it == typeof(OrganisationId) => new OrganisationId("sagatun"),
-            var it when it == typeof(PersonId) => new PersonId("per-bbbbbbbbbbbb"),
-            var it when it == typeof(UpdateId) => new UpdateId("upd-bbbbbbbbbbbb"),
-            var it when it == typeof(PictureId) => new PictureId("pic-bbbbbbbbbbbb"),
-            var it when it == typeof(OfferingId) => new OfferingId("off-bbbbbbbbbbbb"),
-            var it when it == typeof(FileId) => new FileId("fil-bbbbbbbbbbbb"),
-            var it when it == typeof(SourceId) => new SourceId("src-bbbbbbbbbbbb"),
-            var it when it == typeof(WebhookId) => new WebhookId("whk-bbbbbbbbbbbb"),
-            var it when it == typeof(ActivityId) => new ActivityId("act-bbbbbbbbbbbb"),
-            var it when it == typeof(RegistrationId) => new RegistrationId("reg-bbbbbbbbbbbb"),
-            var it when it == typeof(PartId) => PartId.OfTable(1, 3),
-            var it when it == typeof(FindingId) => new FindingId("fnd-bbbbbbbbbbbb"),
-            var it when it == typeof(FileHash) => new FileHash(new string('b', 64)),
-            var it when it == typeof(KeyId) => new KeyId("key-bbbbbbbbbbbb"),
-            var it when it == typeof(SignInAddressId) => new SignInAddressId("adr-bbbbbbbbbbbb"),
-            var it when it == typeof(NetworkId) => new NetworkId("knutepunkt"),
-            { IsEnum: true } it => Enum.GetValues(it).GetValue(1)!,
-            { IsGenericType: true } it when it.IsAssignableTo(typeof(IEnumerable)) => List(it.GetGenericArguments()[0]),
-            var it => it.GetConstructors()[0]
-                .Invoke([.. it.GetConstructors()[0].GetParameters().Select(part => Some(part.ParameterType))]),
+            var actual when actual == typeof(string) => "something",
+            var actual when actual == typeof(bool) => true,
+            var actual when actual == typeof(int) => 2,
+            var actual when actual == typeof(long) => 3L,
+            var actual when actual == typeof(DateTimeOffset) => noon,
+            var actual when actual == typeof(DateOnly) => new DateOnly(2026, 3, 1),
+            var actual when actual == typeof(OrganisationId) => new OrganisationId("sagatun"),
+            var actual when actual == typeof(PersonId) => new PersonId("per-bbbbbbbbbbbb"),
+            var actual when actual == typeof(UpdateId) => new UpdateId("upd-bbbbbbbbbbbb"),
+            var actual when actual == typeof(PictureId) => new PictureId("pic-bbbbbbbbbbbb"),
+            var actual when actual == typeof(OfferingId) => new OfferingId("off-bbbbbbbbbbbb"),
+            var actual when actual == typeof(FileId) => new FileId("fil-bbbbbbbbbbbb"),
+            var actual when actual == typeof(SourceId) => new SourceId("src-bbbbbbbbbbbb"),
+            var actual when actual == typeof(WebhookId) => new WebhookId("whk-bbbbbbbbbbbb"),
+            var actual when actual == typeof(ActivityId) => new ActivityId("act-bbbbbbbbbbbb"),
+            var actual when actual == typeof(RegistrationId) => new RegistrationId("reg-bbbbbbbbbbbb"),
+            var actual when actual == typeof(PartId) => PartId.OfTable(1, 3),
+            var actual when actual == typeof(FindingId) => new FindingId("fnd-bbbbbbbbbbbb"),
+            var actual when actual == typeof(FileHash) => new FileHash(new string('b', 64)),
+            var actual when actual == typeof(KeyId) => new KeyId("key-bbbbbbbbbbbb"),
+            var actual when actual == typeof(SignInAddressId) => new SignInAddressId("adr-bbbbbbbbbbbb"),
+            var actual when actual == typeof(NetworkId) => new NetworkId("knutepunkt"),
+            { IsEnum: true } actual => Enum.GetValues(actual).GetValue(1)!,
+            { IsGenericType: true } actual when actual.IsAssignableTo(typeof(IEnumerable)) => List(
+                actual.GetGenericArguments()[0]
+            ),
+            var actual => actual
+                .GetConstructors()[0]
+                .Invoke([.. actual.GetConstructors()[0].GetParameters().Select(part => Some(part.ParameterType))]),
         };
 
     private static object List(Type element)

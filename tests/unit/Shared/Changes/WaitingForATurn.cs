@@ -63,9 +63,9 @@ public sealed class WaitingForATurn : IDisposable
         first!.Dispose();
 
         (await next)!.Dispose();
-        foreach (var it in more)
+        foreach (var waiter in more)
         {
-            (await it)!.Dispose();
+            (await waiter)!.Dispose();
         }
 
         Assert.Equal(0, room.Spenders);

@@ -101,7 +101,8 @@ public partial class ExportingHtml
         Random random = new(Trials.Seed);
         for (var i = 0; i < Trials.Size(100, 7_500, 50_000); i++)
         {
-            var (text, words) = (RandomMarkdown.Of(random), RandomMarkdown.Of(random));
+            var text = RandomMarkdown.Of(random);
+            var words = RandomMarkdown.Of(random);
             try
             {
                 PageRules.Check(
@@ -166,9 +167,9 @@ public partial class ExportingHtml
 
     private static IEnumerable<string> Colours(IEnumerable<string> rules, string property) =>
         rules
-            .SelectMany(it =>
+            .SelectMany(rule =>
                 Regex.Matches(
-                    it,
+                    rule,
                     string.Create(CultureInfo.InvariantCulture, $"(?<![a-z-])(?:{property}):? *(#[0-9a-f]{{6}})")
                 )
             )

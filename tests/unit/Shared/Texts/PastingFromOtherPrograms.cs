@@ -65,20 +65,16 @@ public class PastingFromOtherPrograms
     public void keeps_the_lists_of_Word()
     {
         var number = Bullet.Replace("·", "1.", StringComparison.Ordinal);
+        var styles = string.Concat(Enumerable.Repeat("<w:LsdException Name='x'/>", 400));
+        var secondNumber = number.Replace("1.", "2.", StringComparison.Ordinal);
         var html = $"""
-            <!--[if gte mso 9]><xml>{string.Concat(
-                Enumerable.Repeat("<w:LsdException Name='x'/>", 400)
-            )}</xml><![endif]-->
+            <!--[if gte mso 9]><xml>{styles}</xml><![endif]-->
             <p class=MsoListParagraphCxSpFirst style='mso-list:l0 level1 lfo1'>{Bullet}Kaffe<o:p></o:p></p>
             <p class=MsoListParagraphCxSpMiddle style='mso-list:l0 level2 lfo1'>{Bullet.Replace('·', 'o')}med kake</p>
             <p class=MsoListParagraphCxSpLast style='mso-list:l0 level1 lfo1'>{Bullet}Tur</p>
             <p class=MsoNormal>Program:</p>
             <p class=MsoListParagraph style='mso-list:l1 level1 lfo2'>{number}Møte</p>
-            <p class=MsoListParagraph style='mso-list:l1 level1 lfo2'>{number.Replace(
-                "1.",
-                "2.",
-                StringComparison.Ordinal
-            )}Middag</p>
+            <p class=MsoListParagraph style='mso-list:l1 level1 lfo2'>{secondNumber}Middag</p>
             """;
 
         Assert.Equal("- Kaffe\n  - med kake\n- Tur\n\nProgram:\n\n1. Møte\n2. Middag", ClipboardText.Markdown(html));

@@ -33,7 +33,7 @@ public class HavingSignedUpTwice(RunningGateway gateway)
 
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/{there.Split('/')[^1]}/folk");
-        Assert.Contains("Snakk med personen før dere melder av", organiser.Text, StringComparison.Ordinal);
+        organiser.Shows("Snakk med personen før dere melder av");
         await organiser.Press("Avklart, den skal stå");
         Assert.False(await HasTask(editor));
         Assert.Equal(2, Taken((await gateway.Public.Get(there)).Json));
@@ -48,19 +48,17 @@ public class HavingSignedUpTwice(RunningGateway gateway)
         await gateway.Mail(hers);
         async Task<string> Ask(string address)
         {
-            using var visitor = await gateway.Visit($"{kari.Link()}0");
-            Assert.Contains("Denne lenken virker ikke.", visitor.Text, StringComparison.Ordinal);
+            using var visitor = await gateway.Visit($"{kari.Path}0");
+            visitor.Shows("Denne lenken virker ikke.");
             await visitor.Press("Send meg lenken", ("epost", address));
             return $"{visitor.Status} {visitor.Address} {visitor.Text}";
         }
 
         Assert.Equal(await Ask(gateway.Mailbox("ingen")), await Ask(hers.ToUpperInvariant()));
-        Assert.Equal(kari.Link(), await gateway.MailedLink(hers, 2));
+        Assert.Equal(kari.Path, await gateway.MailedLink(hers, 2));
 
         await SendingPeopleWhoSignedUp.Grain(gateway, there).ResendLink(hers, default);
-        (await editor.Post($"{there}/shape", new { to = "cancelled", reason = "Snø" }, ("If-Match", "*"))).IsStatus(
-            200
-        );
+        (await editor.Post($"{there}/shape", new { to = "cancelled", reason = "Snø" }, IfMatch.Any)).IsStatus(200);
         Assert.StartsWith("Avlyst", (await gateway.Mail(hers, 3)).Subject, StringComparison.Ordinal);
         Assert.Equal(
             "cancelled",

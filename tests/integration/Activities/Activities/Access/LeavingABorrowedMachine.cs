@@ -45,7 +45,7 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
         solveig.Page = form;
         await solveig.Press(button);
 
-        Assert.EndsWith("/mistet-lenken", solveig.Link(), StringComparison.Ordinal);
+        Assert.EndsWith("/mistet-lenken", solveig.Path, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -53,13 +53,13 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
     {
         var (_, centre, there) = await RegisteringByName.Open(gateway, 1);
         var contact = new { telephone = "62 00 00 00" };
-        (await gateway.Operator.Patch($"/v1/centres/{centre}", new { contact }, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Patch($"/v1/centres/{centre}", new { contact }, IfMatch.Any)).IsStatus(200);
 
         using var solveig = await gateway.SignUp(there, "Solveig", "912 34 567");
 
         Assert.Matches("ingen ny lenke på e-post. Ring .*62 00 00 00", Explanation(solveig));
         await solveig.Press(Leave);
-        Assert.Contains("62 00 00 00", solveig.Text, StringComparison.Ordinal);
+        solveig.Shows("62 00 00 00");
     }
 
     [Fact]
@@ -126,7 +126,7 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
         };
         (await editor.Post($"{there}/registrations", row)).IsStatus(200);
 
-        await stranger.Open(stranger.Link());
+        await stranger.Open(stranger.Path);
 
         Assert.Equal(before, Explanation(stranger));
     }
@@ -138,7 +138,7 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
         var id = there.Split('/')[^1];
         using var solveig = await gateway.SignUp(there, "Solveig", "912 34 567");
         using var leader = await Visitor.For(gateway, centre, "leader");
-        string[] publicPages = [solveig.Link(), $"/pamelding/{id}", $"/pamelding/{id}/mistet-lenken"];
+        string[] publicPages = [solveig.Path, $"/pamelding/{id}", $"/pamelding/{id}/mistet-lenken"];
         string[] deskPages = [$"aktiviteter/{id}/folk", "innsyn", "saker", "svar?sok=lov"];
 
         foreach (var page in publicPages.Concat(deskPages.Select(it => $"/desk/{centre}/{it}")))

@@ -28,12 +28,12 @@ public class LeavingAtABusyLibrary(LimitedGatewayWithoutMail gateway) : IClassFi
             await solveig.Press("Lagre det jeg har rettet");
             return solveig.Status == 429;
         });
-        var link = solveig.Link();
-        Assert.Contains("ingen ny lenke på e-post", solveig.Text, StringComparison.Ordinal);
+        var link = solveig.Path;
+        solveig.Shows("ingen ny lenke på e-post");
 
         await solveig.Press(LeavingABorrowedMachine.Leave);
 
-        Assert.Contains("Lenken er stengt", solveig.Text, StringComparison.Ordinal);
+        solveig.Shows("Lenken er stengt");
         Assert.Null(await gateway.Behind(link));
     }
 }

@@ -14,7 +14,6 @@ namespace NetworkBackend.Tests.Activities.Access;
 public partial class LookingForSomebody(RunningGateway gateway)
 {
     private const string KarisNumber = "912 34 567";
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
 
     [Theory, OnDatabases]
     public Task shows_the_same_whether_she_comes_or_not(DatabaseKind kind) =>
@@ -128,7 +127,7 @@ public partial class LookingForSomebody(RunningGateway gateway)
 
         seen.AddRange([(await on.Mail(askers)).Text, (await on.Mail(offices)).Text]);
         await Leave(participant, editor, $"{there}/registrations/{hers}", leaving);
-        await asker.Open(asker.Link());
+        await asker.Open(asker.Path);
         seen.Add(asker.Text);
         Note(await municipality.Get($"{there}/registrations"));
         Note(await on.Public.Get(there));
@@ -141,7 +140,7 @@ public partial class LookingForSomebody(RunningGateway gateway)
             await TakePlace(on, there);
             await Evaluate(on, there, participant);
             seen.AddRange([await Evaluate(on, there, asker), await Evaluate(on, there, asker)]);
-            (await editor.Post($"{there}/hold", null, anyVersion)).IsStatus(200);
+            (await editor.Post($"{there}/hold", null, IfMatch.Any)).IsStatus(200);
             Note(await on.Public.Get($"/v1/evidence/attendance?centre={centre}"));
         }
 
@@ -173,7 +172,7 @@ public partial class LookingForSomebody(RunningGateway gateway)
                     starts = "2099-06-01T10:00",
                     reason = "Ny dag",
                 },
-                anyVersion
+                IfMatch.Any
             )
         ).IsStatus(200);
     }
@@ -192,9 +191,7 @@ public partial class LookingForSomebody(RunningGateway gateway)
 
     private static async Task<string> Evaluate(RunningGateway on, string there, Visitor withLink)
     {
-        using var visitor = await on.Visit(
-            $"/evaluering/{there.Split('/')[^1]}?lenke={withLink.Link().Split('/')[^1]}"
-        );
+        using var visitor = await on.Visit($"/evaluering/{there.Split('/')[^1]}?lenke={withLink.Path.Split('/')[^1]}");
         await visitor.Press(visitor.Page.QuerySelector("main button")!.TextContent.Trim(), ("best", "Kaffen"));
         return $"{visitor.Status} {visitor.Text}";
     }

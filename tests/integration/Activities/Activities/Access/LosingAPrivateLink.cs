@@ -25,10 +25,10 @@ public class LosingAPrivateLink(RunningGateway gateway)
 
             await kari.Press("Lagre det jeg har rettet", ("epost", right), ("merknad", Note));
 
-            Assert.Contains("ny lenke", kari.Text, StringComparison.Ordinal);
+            kari.Shows("ny lenke");
             Assert.Null(await on.Behind(strangers));
-            Assert.Equal(kari.Link(), await on.MailedLink(right));
-            Assert.Contains(Note, await on.Behind(kari.Link()), StringComparison.Ordinal);
+            Assert.Equal(kari.Path, await on.MailedLink(right));
+            Assert.Contains(Note, await on.Behind(kari.Path), StringComparison.Ordinal);
         });
 
     [Fact]
@@ -43,7 +43,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
 
         await organiser.Press("Lagre endringen", ("merknad", Note));
 
-        Assert.Matches($"(?s){right}.*{Note}", await gateway.Behind(kari.Link()));
+        Assert.Matches($"(?s){right}.*{Note}", await gateway.Behind(kari.Path));
     }
 
     [Fact]
@@ -63,7 +63,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
         };
         var id = (await editor.Post($"{there}/registrations", row)).IsStatus(200).Text("id");
 
-        await stranger.Open(stranger.Link());
+        await stranger.Open(stranger.Path);
         Assert.DoesNotMatch($"{Note}|912 34 567|medlem-17", stranger.Page.DocumentElement.OuterHtml);
         await stranger.Press("Lagre det jeg har rettet");
         Assert.Equal(Note, (await editor.Get($"{there}/registrations/{id}")).Text("note"));
@@ -74,17 +74,17 @@ public class LosingAPrivateLink(RunningGateway gateway)
     {
         var (_, _, there) = await RegisteringByName.Open(gateway, 5);
         using var kari = await gateway.SignUp(there, "Kari", "912 34 567");
-        var (form, old) = (kari.Page, kari.Link());
+        var (form, old) = (kari.Page, kari.Path);
         using var stranger = await gateway.Visit(old);
 
         await kari.Press("Lag ny lenke");
-        var first = kari.Link();
+        var first = kari.Path;
         kari.Page = form;
         await kari.Press("Lag ny lenke");
         await stranger.Press("Lag ny lenke");
 
         Assert.NotEqual(old, first);
-        Assert.Equal(first, kari.Link());
+        Assert.Equal(first, kari.Path);
         Assert.Contains("/mistet-lenken", stranger.Address, StringComparison.Ordinal);
     }
 
@@ -179,10 +179,10 @@ public class LosingAPrivateLink(RunningGateway gateway)
         (await municipality.Patch(place, new { email = theirs })).IsStatus(200);
         using var visitor = await gateway.Visit(await gateway.MailedLink(theirs));
         await visitor.Press("Lag ny lenke");
-        Assert.Contains("Du har plass", visitor.Text, StringComparison.Ordinal);
+        visitor.Shows("Du har plass");
         Assert.DoesNotMatch($"Hemmelig|{Note}", visitor.Page.DocumentElement.OuterHtml);
 
-        var link = PrivateLink.Of(visitor.Link().Split('/')[^1]);
+        var link = PrivateLink.Of(visitor.Path.Split('/')[^1]);
         var corrected = await SendingPeopleWhoSignedUp
             .Grain(gateway, there)
             .Correct(
@@ -197,7 +197,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
         (await municipality.Get($"{place}/certificate.md")).IsProblem(403, "registration.seat_only");
         Assert.Contains(
             "Det går ikke med denne lenken",
-            await gateway.Behind($"{visitor.Link()}/kursbevis.docx"),
+            await gateway.Behind($"{visitor.Path}/kursbevis.docx"),
             StringComparison.Ordinal
         );
         await visitor.Press("Slett meg");
@@ -251,11 +251,11 @@ public class LosingAPrivateLink(RunningGateway gateway)
         await organiser.Press("Vis personens egen lenke");
         var shown = Shown();
         Assert.Contains("Du har plass", await gateway.Behind(shown), StringComparison.Ordinal);
-        Assert.Contains(Note, await gateway.Behind(kari.Link()), StringComparison.Ordinal);
+        Assert.Contains(Note, await gateway.Behind(kari.Path), StringComparison.Ordinal);
 
         await organiser.Press("Lag ny lenke");
 
-        Assert.Equal((null, null), (await gateway.Behind(kari.Link()), await gateway.Behind(shown)));
+        Assert.Equal((null, null), (await gateway.Behind(kari.Path), await gateway.Behind(shown)));
         Assert.Contains("Du har plass", await gateway.Behind(Shown()), StringComparison.Ordinal);
     }
 }

@@ -8,9 +8,6 @@ namespace NetworkBackend.Tests.Activities.Access;
 /// <summary>What people do with the sign-up form, their e-mail and their private links.</summary>
 internal static class PrivatePages
 {
-    /// <summary>The path of the page without its query.</summary>
-    public static string Link(this Visitor visitor) => visitor.Address.Split('?')[0];
-
     /// <summary>Signs up for the activity at this address of the API, and stays on the private page.</summary>
     public static async Task<Visitor> SignUp(
         this RunningGateway gateway,
@@ -36,7 +33,7 @@ internal static class PrivatePages
     public static async Task<string?> Behind(this RunningGateway gateway, string link)
     {
         using var visitor = await gateway.Visit(link);
-        return visitor.Link() == link ? visitor.Page.DocumentElement.OuterHtml : null;
+        return visitor.Path == link ? visitor.Page.DocumentElement.OuterHtml : null;
     }
 
     /// <summary>Waits for an e-mail to an address, counted from 1.</summary>

@@ -19,7 +19,7 @@ public class SharingAMailbox(RunningGateway gateway)
         await SendingPeopleWhoSignedUp.Grain(gateway, there).ResendLink(address.ToUpperInvariant(), default);
 
         var links = Regex.Matches((await gateway.Mail(address, 3)).Text, @"/pamelding/\S+").Select(it => it.Value);
-        Assert.Equal([kari.Link(), ola.Link()], links);
+        Assert.Equal([kari.Path, ola.Path], links);
 
         // A participant's messages come in order, so one more about the lost link would come before this.
         await ola.Press("Lag ny lenke");
@@ -43,6 +43,6 @@ public class SharingAMailbox(RunningGateway gateway)
 
         var mail = await gateway.Mail(address, confirmations + 1);
         Assert.StartsWith(isMentioned ? "Fortsatt påmeldt" : "Avsluttet", mail.Subject, StringComparison.Ordinal);
-        Assert.Equal(isMentioned, mail.Text.Contains(remaining.Link(), StringComparison.Ordinal));
+        Assert.Equal(isMentioned, mail.Text.Contains(remaining.Path, StringComparison.Ordinal));
     }
 }

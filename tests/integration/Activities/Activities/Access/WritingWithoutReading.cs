@@ -1,6 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Keys;
 using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Storage;
@@ -76,7 +75,7 @@ public class WritingWithoutReading(RunningGateway gateway)
     {
         var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
         var older = await gateway.KeyFor(centre, "editor", "registrations.write");
-        Caller program = new(null, new(centre), Role.Editor, [], null);
+        var program = TestCaller.Editor(new(centre));
         var made = await gateway
             .Services.GetRequiredService<IGrainFactory>()
             .Activity(new(there.Split('/')[^1]))

@@ -11,8 +11,6 @@ namespace NetworkBackend.Tests.Activities.Year;
 /// <summary>The announcement of a course, to which staff, a member and networks do random things.</summary>
 internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse course, Random random)
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
-
     private readonly string member = gateway.Name("lag");
     private readonly List<string> addedNetworks = [];
     private readonly List<string> erased = [];
@@ -131,7 +129,7 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
         (await gateway.Operator.Put(path, body, ("If-None-Match", "*"))).IsStatus(201);
 
     private async Task Patch(string path, object body) =>
-        (await gateway.Operator.Patch(path, body, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Patch(path, body, IfMatch.Any)).IsStatus(200);
 
     private Task RenameCentre()
     {
@@ -143,7 +141,7 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
     {
         memberName = NewWord();
         var profile = new { kind = "ngo", name = memberName };
-        (await gateway.Operator.Put($"/v1/members/{member}", profile, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Put($"/v1/members/{member}", profile, IfMatch.Any)).IsStatus(200);
     }
 
     private async Task JoinOrLeave()

@@ -8,8 +8,6 @@ namespace NetworkBackend.Tests.Activities.Year;
 /// <summary>A course at a centre of its own, to which organisers, the centre and participants do random things.</summary>
 internal sealed class RandomCourse(RunningGateway gateway, Random random)
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
-
     private int addresses;
 
     public string Centre { get; private set; } = "";
@@ -54,8 +52,8 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
                 }
             )
         ).IsStatus(201).Text("id");
-        (await gateway.Operator.Post($"{Path}/confirm", null, anyVersion)).IsStatus(200);
-        (await gateway.Operator.Post($"{Path}/open", null, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Post($"{Path}/confirm", null, IfMatch.Any)).IsStatus(200);
+        (await gateway.Operator.Post($"{Path}/open", null, IfMatch.Any)).IsStatus(200);
         await SignUp(byMail: true);
         await SignUp(byMail: false);
     }
@@ -95,8 +93,8 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
     {
         var email = byMail ? gateway.Mailbox("gjest") : null;
         using var visitor = await gateway.SignUp(Path, "Kari", email ?? "912 34 567");
-        var own = await Grain.OwnRegistrations(PrivateLink.Of(visitor.Link().Split('/')[^1]), default);
-        Guests.Add(new(own.Value.Single().Id.Value, visitor.Link(), email) { Told = Plan });
+        var own = await Grain.OwnRegistrations(PrivateLink.Of(visitor.Path.Split('/')[^1]), default);
+        Guests.Add(new(own.Value.Single().Id.Value, visitor.Path, email) { Told = Plan });
     }
 
     private async Task Leave(CourseGuest guest) =>
@@ -131,14 +129,14 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
                 ["days"] = days,
             };
         change["reason"] = "Været";
-        (await gateway.Operator.Post($"{Path}/shape", change, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Post($"{Path}/shape", change, IfMatch.Any)).IsStatus(200);
     }
 
     private async Task Relocate(string? place)
     {
         Plan = Plan with { Elsewhere = place };
         object change = place is null ? new { location = new { kind = "house", centre = Centre } } : new { place };
-        (await gateway.Operator.Patch(Path, change, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Patch(Path, change, IfMatch.Any)).IsStatus(200);
     }
 
     private Task ChangeHouse(CoursePlan plan)

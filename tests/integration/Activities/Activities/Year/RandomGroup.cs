@@ -9,8 +9,7 @@ namespace NetworkBackend.Tests.Activities.Year;
 /// <summary>A weekly walk-in group in a house that is open only in the morning. Its steps are taken at noon.</summary>
 internal sealed class RandomGroup(RunningGateway gateway, CalendarSubscriber subscriber, Random random)
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*"),
-        isNew = ("If-None-Match", "*");
+    private static readonly (string, string) isNew = ("If-None-Match", "*");
     private static readonly string[] weekdays = ["sun", "mon", "tue", "wed", "thu", "fri", "sat"];
 
     private readonly AgendaOutputs outputs = new(gateway);
@@ -93,7 +92,7 @@ internal sealed class RandomGroup(RunningGateway gateway, CalendarSubscriber sub
 
     private async Task Begin()
     {
-        (await gateway.Operator.Patch($"/v1/centres/{centre}/hours", new { @checked = today }, anyVersion)).IsStatus(
+        (await gateway.Operator.Patch($"/v1/centres/{centre}/hours", new { @checked = today }, IfMatch.Any)).IsStatus(
             200
         );
         var created = await gateway.Operator.Post(
@@ -108,15 +107,7 @@ internal sealed class RandomGroup(RunningGateway gateway, CalendarSubscriber sub
                 publish = true,
                 location = new { kind = "house", centre },
                 times = Weekly(today, random.Next(11, 20)),
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Vaffelkafé",
-                        body = "",
-                    },
-                },
+                texts = ExampleItems.InBokmal("Vaffelkafé", ""),
             }
         );
         id = created.IsStatus(201).Text("id");
@@ -154,7 +145,7 @@ internal sealed class RandomGroup(RunningGateway gateway, CalendarSubscriber sub
         Assert.InRange(week.Count(it => it.TextContent.Contains("Huset er åpent")), 4, 6);
     }
 
-    private async Task Post(string path) => (await gateway.Operator.Post(path, null, anyVersion)).IsStatus(200);
+    private async Task Post(string path) => (await gateway.Operator.Post(path, null, IfMatch.Any)).IsStatus(200);
 
-    private async Task Patch(object fields) => (await gateway.Operator.Patch(Path, fields, anyVersion)).IsStatus(200);
+    private async Task Patch(object fields) => (await gateway.Operator.Patch(Path, fields, IfMatch.Any)).IsStatus(200);
 }

@@ -19,7 +19,7 @@ public class RefusingWrongWaysIn(AgeingSessions gateway)
         Assert.Equal(401, kari.Phone.Status);
         await StaffMember.Confirm(kari.Phone, link);
 
-        Assert.Contains("Logg inn på nytt", kari.Phone.Text, StringComparison.Ordinal);
+        kari.Phone.Shows("Logg inn på nytt");
         Assert.Empty(await kari.Inbox.RequestLinks());
     }
 
@@ -36,7 +36,7 @@ public class RefusingWrongWaysIn(AgeingSessions gateway)
         await StaffMember.Confirm(kari.Phone, $"{link}x");
         await StaffMember.Confirm(otherSession.Phone, link);
 
-        Assert.Contains("bare i nettleseren der du ba om den", otherSession.Phone.Text, StringComparison.Ordinal);
+        otherSession.Phone.Shows("bare i nettleseren der du ba om den");
         Assert.False(await kari.Opens(link));
         Assert.Empty(await stranger.RequestLinks());
     }
@@ -50,7 +50,7 @@ public class RefusingWrongWaysIn(AgeingSessions gateway)
         await kari.Phone.Open(await kari.Inbox.NextLink());
         await kari.Phone.Press("Ja, det er meg");
 
-        Assert.Contains("E-postadressen er bekreftet", kari.Phone.Text, StringComparison.Ordinal);
+        kari.Phone.Shows("E-postadressen er bekreftet");
         Assert.Empty(await kari.Inbox.RequestLinks());
     }
 
@@ -139,12 +139,12 @@ public class RefusingWrongWaysIn(AgeingSessions gateway)
         await browser.Follow(byLeader ? "Kolleger" : "Meg");
         await browser.Press("Fjern innloggingsadressen");
 
-        Assert.Contains("Innloggingsadressen er fjernet", browser.Text, StringComparison.Ordinal);
+        browser.Shows("Innloggingsadressen er fjernet");
         Assert.Empty(await kari.Inbox.RequestLinks());
         await kari.SetAddress(kari.Inbox);
         Assert.False(await kari.Opens(unused));
         Assert.False(await kari.IsSignedIn(kari.Computer));
         await kari.Phone.Follow("Meg");
-        Assert.DoesNotContain("Logg ut der", kari.Phone.Text, StringComparison.Ordinal);
+        kari.Phone.ShowsNo("Logg ut der");
     }
 }

@@ -64,7 +64,7 @@ public class RestartingWithSignInAddresses
         using var computer = Reconnect(server, kari.Computer);
         Assert.True(await kari.IsSignedIn(computer));
         await computer.Open("/logg-inn");
-        Assert.DoesNotContain("Send meg en lenke", computer.Text, StringComparison.Ordinal);
+        computer.ShowsNo("Send meg en lenke");
     }
 
     /// <summary>The same browser at the port that the server has now.</summary>

@@ -27,7 +27,7 @@ public class SigningInByMail(AgeingSessions gateway)
 
         Assert.Equal((200, $"{kari.Home}/innsyn?gjort=innlogget"), (kari.Computer.Status, kari.Computer.Address));
         await kari.Phone.Open(link);
-        Assert.Contains("Bruk den nyeste e-posten", kari.Phone.Text, StringComparison.Ordinal);
+        kari.Phone.Shows("Bruk den nyeste e-posten");
     }
 
     [Fact]
@@ -162,8 +162,8 @@ public class SigningInByMail(AgeingSessions gateway)
         await kari.Phone.Open(link);
         await kari.Computer.Open(link);
 
-        Assert.Contains("Du logger allerede inn med denne adressen", kari.Phone.Text, StringComparison.Ordinal);
-        Assert.Contains("Har du allerede bekreftet adressen?", kari.Computer.Text, StringComparison.Ordinal);
+        kari.Phone.Shows("Du logger allerede inn med denne adressen");
+        kari.Computer.Shows("Har du allerede bekreftet adressen?");
         Assert.NotNull(kari.Computer.Page.QuerySelector("main a[href='/logg-inn']"));
     }
 
@@ -178,7 +178,7 @@ public class SigningInByMail(AgeingSessions gateway)
 
         await StaffMember.Confirm(ola.Phone, link);
 
-        Assert.Contains("En kollega logger inn med denne adressen", ola.Phone.Text, StringComparison.Ordinal);
+        ola.Phone.Shows("En kollega logger inn med denne adressen");
     }
 
     [Fact]
@@ -191,9 +191,9 @@ public class SigningInByMail(AgeingSessions gateway)
 
         Assert.Empty(await kari.Inbox.RequestLinks());
         await kari.Phone.Open(kari.Home);
-        Assert.Contains("vi sender ingen lenker dit", kari.Phone.Text, StringComparison.Ordinal);
+        kari.Phone.Shows("vi sender ingen lenker dit");
         await kari.Propose(kari.Inbox.Address);
-        Assert.Contains("Denne adressen står på den åpne siden", kari.Phone.Text, StringComparison.Ordinal);
+        kari.Phone.Shows("Denne adressen står på den åpne siden");
     }
 
     [Fact]
@@ -279,10 +279,10 @@ public class SigningInByMail(AgeingSessions gateway)
 
         await kari.Phone.Follow("Ikke nå");
         Assert.Matches(@"Velg innen .*\d.* hvordan du vil logge inn", kari.Phone.Text);
-        Assert.DoesNotContain("Bruk e-post", kari.Phone.Text, StringComparison.Ordinal);
+        kari.Phone.ShowsNo("Bruk e-post");
         gateway.Clock.Now += TimeSpan.FromHours(13);
         await kari.Phone.Open(kari.Home);
-        Assert.Contains("Den som drifter nettstedet, kan gi deg en lenke", kari.Phone.Text, StringComparison.Ordinal);
+        kari.Phone.Shows("Den som drifter nettstedet, kan gi deg en lenke");
         await Visitor.Link(gateway, kari.Centre, "leader");
         await kari.Phone.Open(kari.Home);
 

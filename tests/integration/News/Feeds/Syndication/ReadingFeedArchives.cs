@@ -39,18 +39,7 @@ public class ReadingFeedArchives(RunningGateway gateway)
             {
                 var revised = await editor.Patch(
                     $"/v1/updates/{pick}",
-                    new
-                    {
-                        texts = new[]
-                        {
-                            new
-                            {
-                                language = "nb",
-                                title = $"Ny {step}",
-                                body = "",
-                            },
-                        },
-                    },
+                    new { texts = ExampleItems.InBokmal($"Ny {step}", "") },
                     ("If-Match", tags[pick])
                 );
                 (model[pick], tags[pick]) = ($"Ny {step}", revised.Tag!);
@@ -112,19 +101,7 @@ public class ReadingFeedArchives(RunningGateway gateway)
             (
                 await gateway.Operator.Patch(
                     $"/v1/updates/{draft.Text("id")}",
-                    new
-                    {
-                        texts = new[]
-                        {
-                            new
-                            {
-                                language = "nb",
-                                title = "Helt ny",
-                                body = "",
-                            },
-                        },
-                        topics = new[] { "identity" },
-                    },
+                    new { texts = ExampleItems.InBokmal("Helt ny", ""), topics = new[] { "identity" } },
                     ("If-Match", now.Tag!)
                 )
             ).Status

@@ -397,21 +397,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         );
         var draft = await gateway.Operator.Post(
             "/v1/updates",
-            new
-            {
-                owner = inside,
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title = "Inne",
-                        body = "",
-                    },
-                },
-                networks = new[] { network },
-                audience = "members",
-            }
+            ExampleItems.Update(inside, "Inne", body: "", audience: "members", networks: [network])
         );
         await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
         var (member, path) = (await gateway.KeyFor(inside, "reader"), $"/feeds/networks/{network}/members.atom");
@@ -502,20 +488,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     {
         var draft = await gateway.Operator.Post(
             "/v1/updates",
-            new
-            {
-                owner,
-                texts = new[]
-                {
-                    new
-                    {
-                        language = "nb",
-                        title,
-                        body,
-                    },
-                },
-                inviteCentres = new[] { other },
-            }
+            ExampleItems.Update(owner, title, body, inviteCentres: [other])
         );
         await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
         Assert.Equal(
@@ -538,18 +511,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
             (
                 await gateway.Operator.Patch(
                     $"/v1/updates/{update.Text("id")}",
-                    new
-                    {
-                        texts = new[]
-                        {
-                            new
-                            {
-                                language = "nb",
-                                title,
-                                body = "Tekst.",
-                            },
-                        },
-                    },
+                    new { texts = ExampleItems.InBokmal(title, "Tekst.") },
                     ("If-Match", update.Tag!)
                 )
             ).Status

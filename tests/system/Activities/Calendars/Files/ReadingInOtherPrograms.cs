@@ -21,10 +21,10 @@ public class ReadingInOtherPrograms
 
         Assert.Equal(
             [Example.Head.Name, Example.Head.Name, "", Example.Head.Source, "3600.0"],
-            new[] { "name", "oldName", "method", "source", "refreshSeconds" }.Select(it =>
-                file.GetProperty(it) is { ValueKind: JsonValueKind.Number } number
+            new[] { "name", "oldName", "method", "source", "refreshSeconds" }.Select(property =>
+                file.GetProperty(property) is { ValueKind: JsonValueKind.Number } number
                     ? number.GetRawText()
-                    : file.GetProperty(it).GetString()
+                    : file.GetProperty(property).GetString()
             )
         );
         Assert.Equal(Sixty.Entries.Select(Expected), file.GetProperty("entries").EnumerateArray().Select(Found));

@@ -16,7 +16,14 @@ public class PlanningTheNextPoll
         InlineData(30.0 * 24 * 60, 1296, 1440)
     ]
     public void asks_four_times_as_often_as_there_are_news(double? usualMinutes, double from, double to) =>
-        AssertMinutes(ordinary with { Usual = usualMinutes is { } it ? TimeSpan.FromMinutes(it) : null }, from, to);
+        AssertMinutes(
+            ordinary with
+            {
+                Usual = usualMinutes is { } minutes ? TimeSpan.FromMinutes(minutes) : null,
+            },
+            from,
+            to
+        );
 
     [Fact]
     public void asks_no_more_often_than_the_feed_or_its_answer_allow()

@@ -1,0 +1,113 @@
+using NetworkBackend.Callers;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Web.Desk.Layout;
+
+namespace NetworkBackend.Tests.Access.Desk;
+
+/// <summary>Every kind of visitor asks for every page and sends every form.</summary>
+[Collection("desk")]
+[Trait("Size", "rest")]
+public class KeepingOthersOut(RunningGateway gateway)
+{
+    [Theory]
+    [InlineData(Role.None, true)]
+    [InlineData(Role.Reader, true)]
+    [InlineData(Role.Editor, true)]
+    [InlineData(Role.Leader, true)]
+    [InlineData(Role.Leader, false)]
+    public async Task answers_everybody_as_the_table_says(Role role, bool isOwn)
+    {
+        var centre = await gateway.Centre();
+        using var visitor =
+            role == Role.None
+                ? new(gateway.Public.Http.BaseAddress!)
+                : await Visitor.For(
+                    gateway,
+                    isOwn ? centre : await gateway.Centre(),
+                    role.ToString().ToLowerInvariant()
+                );
+        List<string> otherwise = [];
+        foreach (var page in gateway.DeskPages.OrderBy(it => it.Name == "signOut"))
+        {
+            var may = page.Least == Role.None || (page.IsOfAnOrganisation && isOwn && role >= page.Least);
+            var (status, address) = await Ask(visitor, page, centre);
+            if (
+                may
+                    == (
+                        status is 401 or 403
+                        || (
+                            page.Least != Role.None
+                            && address.StartsWith("/logg-inn", StringComparison.Ordinal)
+                            && page.Name != "signOut"
+                        )
+                    )
+                && !CountsAsGuess(page)
+            )
+            {
+                otherwise.Add($"{page.Name}: {status} {address}");
+            }
+        }
+
+        Assert.Empty(otherwise);
+    }
+
+    [Fact]
+    public async Task takes_no_form_from_another_site()
+    {
+        var centre = await gateway.Centre();
+        using var person = await Visitor.For(gateway, centre, "leader");
+        foreach (
+            var (name, value) in new[]
+            {
+                ("Origin", "https://other.example"),
+                ("Origin", "null"),
+                ("Sec-Fetch-Site", "cross-site"),
+                ("Sec-Fetch-Site", "same-site"),
+            }
+        )
+        {
+            HttpRequestMessage request = new(HttpMethod.Post, $"/desk/{centre}/kolleger")
+            {
+                Content = new FormUrlEncodedContent([new("navn", "Ingen")]),
+            };
+            request.Headers.Add(name, value);
+            Assert.Equal(403, (await person.Send(request)).Status);
+        }
+
+        await person.Open($"/desk/{centre}/kolleger");
+        person.ShowsNo("Ingen");
+    }
+
+    [Fact]
+    public async Task lets_nobody_keep_or_frame_a_page()
+    {
+        var centre = await gateway.Centre();
+        using var person = await Visitor.For(gateway, centre);
+        Assert.Equal("no-store", person.Headers.CacheControl!.ToString());
+        Assert.Contains(
+            "frame-ancestors 'none'",
+            person.Headers.GetValues("Content-Security-Policy").Single(),
+            StringComparison.Ordinal
+        );
+        Assert.False(person.Headers.Contains("Access-Control-Allow-Origin"));
+    }
+
+    /// <summary>What everybody may try, and nobody gets in with.</summary>
+    private static bool CountsAsGuess(DeskPage page) => page.Name is "signIn" or "signInWithPasskey" or "signInToDemo";
+
+    private static Task<(int Status, string Address)> Ask(Visitor visitor, DeskPage page, string centre)
+    {
+        var address = page
+            .Pattern.Replace("{organisation}", centre, StringComparison.Ordinal)
+            .Replace("{id}", "xyz", StringComparison.Ordinal);
+        HttpRequestMessage request = new(new(page.Method), address);
+        request.Headers.Add("Accept", "text/html");
+        if (page.Method == "POST")
+        {
+            request.Content = new FormUrlEncodedContent([]);
+        }
+
+        return visitor.Send(request);
+    }
+}

@@ -1,0 +1,238 @@
+using AngleSharp.Dom;
+using AngleSharp.Html.Dom;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.UnsavedTexts.Desk;
+
+namespace NetworkBackend.Tests.Activities.Desk;
+
+[Collection("desk")]
+public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposable
+{
+    private Visitor staff = null!;
+    private string page = "";
+
+    private string Id => page.Split('/')[^1];
+
+    public void Dispose() => staff?.Dispose();
+
+    [Fact]
+    public async Task asks_at_once_about_all_that_is_missing_or_contradictory()
+    {
+        await Begin();
+        await staff.Press("Publiser", ("tittel", "Lesestund"));
+        Says("Skriv når den begynner og slutter. Velg hvor det er. Velg hvordan folk blir med.");
+        await staff.Press("Publiser", ("fra", "2099-01-19T18:00"), ("hvor", "nett"), ("adgang", "WalkIn"));
+        Says("de trenger lenken");
+        await staff.Press("Publiser", ("hvor", "annet"), ("sted", "Biblioteket"), ("frist", "2099-01-10"));
+        Says("Hvilken by eller kommune");
+        Says("«Bare kom» har ingen påmelding");
+        await staff.Press("Publiser", ("sted", "Nyhavn 17, København"), ("frist", ""));
+        await staff.Press("Ja, det stemmer");
+
+        Assert.Equal("2099-01-19T20:00", Typist.ValueOf(staff, "til"));
+        await staff.Press("Lagre", ("pris", "50 kroner"));
+        Says("Lagret");
+    }
+
+    [Theory]
+    [InlineData("adgang", "SignUp", "open"), InlineData("adgang", "WalkIn", "confirmed")]
+    [InlineData("senere", "on", "confirmed"), InlineData("pamelding", "kurs.example", "confirmed")]
+    public async Task opens_sign_up_as_the_answers_say(string field, string answer, string state)
+    {
+        await Publish((field, answer));
+        Assert.Equal(state, await Stored("state"));
+    }
+
+    [Theory]
+    [InlineData("WalkIn", "2099-01-19T18:00"), InlineData("Referral", "2099-02-02T10:00")]
+    public async Task closes_and_reopens_sign_up_when_the_answer_changes(string access, string start)
+    {
+        await Publish();
+        await staff.Press("Lagre", ("adgang", access), ("fra", start));
+        Assert.Equal("confirmed", await Stored("state"));
+
+        await staff.Press("Lagre", ("adgang", "SignUp"));
+        Assert.Equal("open", await Stored("state"));
+    }
+
+    [Fact]
+    public async Task keeps_a_sign_up_that_staff_opened_for_a_drop_in()
+    {
+        await Publish(("adgang", "WalkIn"));
+        await staff.Press("Åpne påmeldingen");
+        await staff.Press("Lagre", ("pris", "50 kroner"));
+
+        Assert.Equal("open", await Stored("state"));
+    }
+
+    [Fact]
+    public async Task makes_sign_up_optional_and_unlimited_if_a_new_drop_in_has_participants()
+    {
+        await Publish(("plasser", "1"));
+        using var guest = await SignUp();
+        await staff.Press("Lagre", ("adgang", "WalkIn"));
+        Says("«Bare kom» har ingen påmelding");
+        await staff.Press("Lagre", ("plasser", ""));
+        Says("Påmeldingene gjelder fortsatt");
+        await staff.Press("Ja, det stemmer");
+
+        Assert.Equal(("open", "walk-in"), (await Stored("state"), await Stored("access")));
+    }
+
+    [Fact]
+    public async Task moves_without_a_question_and_keeps_the_rest_if_nobody_is_affected()
+    {
+        await Publish(("program", "18.00–19.00 Te"), ("format", "Hybrid"), ("nettplasser", "40"));
+        await staff.Press("Lagre", ("fra", "2099-04-02T10:00"));
+
+        Says("Lagret");
+        Shows(("til", "2099-04-02T12:00"), ("program", "10.00–11.00 Te"), ("nettplasser", "40"));
+        await staff.Press("Lagre", ("fra", "2099-04-02T09:30"), ("slutt-folger", null));
+        Shows(("fra", "2099-04-02T09:30"), ("til", "2099-04-02T12:00"), ("program", "10.00–11.00 Te"));
+    }
+
+    [Fact]
+    public async Task saves_text_time_programme_and_format_together_and_only_with_a_reason()
+    {
+        await Publish(("program", "18.00–20.00 Te"), ("sporsmal", "Food"));
+        using var guest = await SignUp();
+        await staff.Press(
+            "Lagre",
+            ("tittel", "Kort"),
+            ("til", "2099-01-19T19:00"),
+            ("program", "18.00–19.00 Saft"),
+            ("hvor", "nett")
+        );
+        Says("Ola");
+        await staff.Press("Lagre og gi beskjed", ("grunn", " "));
+        Assert.Equal("Kaffe", await Stored("title"));
+
+        await staff.Press("Lagre og gi beskjed", ("grunn", "Snøstorm"));
+
+        await staff.Open(page);
+        Shows(("tittel", "Kort"), ("til", "2099-01-19T19:00"), ("program", "18.00–19.00 Saft"));
+        Assert.Equal(("digital", "Snøstorm"), (await Stored("format"), await Stored("reason")));
+        await guest.Open($"/pamelding/{Id}");
+        Assert.Null(guest.Page.QuerySelector("[name=mat]"));
+    }
+
+    [Fact]
+    public async Task does_not_move_if_another_part_of_the_save_is_refused()
+    {
+        await Publish();
+        await staff.Press("Lagre", ("fra", "2099-02-02T10:00"), ("bevis", "9"));
+
+        Assert.StartsWith("2099-01-19", await Stored("starts"), StringComparison.Ordinal);
+        Shows(("fra", "2099-02-02T10:00"));
+    }
+
+    [Fact]
+    public async Task stays_cancelled_while_the_reason_is_corrected_and_until_that_is_undone()
+    {
+        await Publish(("ganger", "3"));
+        await staff.Press("Avlys");
+        await staff.Press("Gå videre", ("avlyst-dag", "alle"));
+        Assert.Equal("open", await Stored("state"));
+        await staff.Press("Avlys aktiviteten", ("grunn", "Snø"));
+        await staff.Press("Lagre", ("siste-grunn", "Regn"), ("slett-gammelt", "on"));
+        Assert.Equal(("cancelled", "Regn"), (await Stored("state"), await Stored("reason")));
+
+        await staff.Press("Angre avlysningen");
+        await staff.Press("Gjør endringen");
+
+        Assert.Equal("open", await Stored("state"));
+        Shows(("siste-grunn", null));
+    }
+
+    [Fact]
+    public async Task ends_the_postponement_of_a_course_with_a_new_date_and_adds_a_day()
+    {
+        await Publish(("ganger", "2"));
+        await staff.Press("Utsett");
+        await staff.Press("Gjør endringen");
+        Assert.Equal("postponed", await Stored("state"));
+        await staff.Press("Lagre", ("dag-2099-01-19", "2099-03-24"));
+        await staff.Press("Gjør endringen");
+        Shows(("slutt-2099-03-31", "20:00"));
+
+        var longer = $"{Typist.ValueOf(staff, "program")}\n7. april\n10.00–12.00 Fest";
+        await staff.Press("Lagre", ("program", longer));
+
+        var course = await gateway.Public.Get($"/v1/activities/{Id}");
+        Assert.Equal(("open", 3), (course.Text("state"), course.Json.GetProperty("days").GetArrayLength()));
+    }
+
+    [Fact]
+    public async Task asks_again_if_a_colleague_has_cancelled_it_meanwhile()
+    {
+        await Publish();
+        using var guest = await SignUp();
+        using var colleague = await Visitor.For(gateway, page.Split('/')[2]);
+        await staff.Press("Lagre", ("fra", "2099-02-02T10:00"));
+        await colleague.Open(page);
+        await colleague.Press("Avlys");
+        await colleague.Press("Avlys aktiviteten", ("grunn", "Snø"));
+
+        await staff.Press("Lagre og gi beskjed", ("grunn", "Regn"));
+
+        Says("Den blir noe av likevel");
+        Assert.Equal("cancelled", await Stored("state"));
+    }
+
+    [Fact]
+    public async Task moves_the_hours_of_a_draft_with_its_programme()
+    {
+        await Begin();
+        await staff.Press("Lagre utkastet", ("tittel", "Te"), ("fra", "2099-01-19T18:00"), ("program", "18–19 Te"));
+        await staff.Press("Lagre utkastet", ("fra", "2099-01-20T10:00"), ("format", "Hybrid"), ("nettplasser", "5"));
+
+        Says("Lagret");
+        Shows(("program", "10.00–11.00 Te"), ("nettplasser", "5"));
+    }
+
+    [Fact]
+    public async Task brings_back_unsaved_answers_that_only_the_earlier_form_offered()
+    {
+        var host = $"hos-{await gateway.Centre()}";
+        await Begin("?ganger=flere");
+        staff.Page.QuerySelector<IHtmlInputElement>("[name=hvor]")!.IsChecked = true;
+        await Typist.Type(staff, "tittel", ("hvor", host), ("format", "Digital"), ("dato-5", "2099-03-03"));
+
+        await staff.Open(staff.Page.QuerySelector("form.writing")!.GetAttribute("action")!);
+
+        var chosen = staff.Page.QuerySelectorAll("[name=hvor][checked], [name=format][checked]");
+        Assert.Equal([host, "Digital"], chosen.Select(it => it.GetAttribute("value")));
+        Shows(("dato-5", "2099-03-03"));
+    }
+
+    private async Task Begin(string query = "")
+    {
+        var centre = await gateway.Centre();
+        staff = await Visitor.For(gateway, centre);
+        await staff.Open($"/desk/{centre}/aktiviteter/ny{query}");
+    }
+
+    private async Task Publish(params (string, object?)[] typed)
+    {
+        await Begin();
+        await staff.PublishActivity([("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), .. typed]);
+        page = staff.Path;
+    }
+
+    private async Task<Visitor> SignUp()
+    {
+        Visitor guest = new(gateway.Public.Http.BaseAddress!);
+        await guest.Open($"/pamelding/{Id}");
+        await guest.Press("Meld meg på", ("navn", "Ola"), ("kontakt", "912 34 567"));
+        return guest;
+    }
+
+    private async Task<string> Stored(string field) =>
+        (await gateway.Public.Get($"/v1/activities/{Id}")).IsStatus(200).Text(field);
+
+    private void Says(string text) => staff.Shows(text);
+
+    private void Shows(params (string Name, string? Value)[] fields) =>
+        Assert.All(fields, it => Assert.Equal(it.Value, Typist.ValueOf(staff, it.Name)?.Trim()));
+}

@@ -1,0 +1,215 @@
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.UnsavedTexts.Desk;
+
+namespace NetworkBackend.Tests.Activities.Desk;
+
+/// <summary>
+/// Three Thursdays from 19 March 2099, 18 to 20. The clocks change on the 29th, and Easter is on 12 April.
+/// </summary>
+[Collection("desk")]
+public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposable
+{
+    private const string Unchanged = "19.3 18-20, 26.3 18-20, 2.4 18-20";
+
+    private Visitor staff = null!;
+    private string centre = "";
+
+    public void Dispose() => staff?.Dispose();
+
+    [Theory]
+    [InlineData("start-2099-03-19=17:00&senere-dager=on", "19.3 17-20, 26.3 17-20, 2.4 17-20")]
+    [InlineData("start-2099-03-19=17:00&slutt-2099-03-19=19:00&senere-dager=on", "19.3 17-19, 26.3 17-19, 2.4 17-19")]
+    [InlineData("start-2099-03-26=21:00&slutt-2099-03-26=01:00&senere-dager=on", "19.3 18-20, 26.3 21-1, 2.4 21-1")]
+    [InlineData("slutt-2099-03-19=21:00", "19.3 18-21, 26.3 18-20, 2.4 18-20")]
+    [InlineData(
+        "dag-2099-03-19=2099-03-24&slutt-2099-03-26=19:00&senere-dager=on",
+        "24.3 18-20, 31.3 18-19, 7.4 18-19"
+    )]
+    [InlineData("dag-ny=2099-04-09&slutt-2099-04-02=21:00", "19.3 18-20, 26.3 18-20, 2.4 18-21, 9.4 18-21")]
+    [InlineData("dag-ny=2099-03-12&start-ny=19:00", $"12.3 19-20, {Unchanged}")]
+    [InlineData("program=19.3. 17–19 A\n26.3. 17–19 B\n2.4. 17–19 C", "19.3 17-19, 26.3 17-19, 2.4 17-19")]
+    [InlineData(
+        "program=19.3. 17–20 A\n26.3. 18–20 B&start-2099-03-19=17:00&senere-dager=on",
+        "19.3 17-20, 26.3 17-20"
+    )]
+    [InlineData("program=19.3. 18–20 A\n27.3. 18–20 B&dag-2099-03-26=2099-03-27", "19.3 18-20, 27.3 18-20")]
+    public async Task one_save_gives_the_typed_days(string typed, string days)
+    {
+        await Publish();
+        Assert.Null(staff.Page.QuerySelector("[name=til]"));
+
+        await staff.Press("Lagre", Fields(typed));
+
+        Says("Lagret");
+        Assert.Equal(days, await Agenda());
+    }
+
+    [Theory]
+    [InlineData("dag-2099-03-26=2020-03-26", "se på årstallet"), InlineData("dag-2099-03-26=", "trykk «Avlys»")]
+    [InlineData("start-2099-03-26=21:00", "etter starttiden"), InlineData("dag-ny=2099-03-26", "sin egen dato")]
+    [InlineData("dag-2099-03-19=9999-12-31&senere-dager=on", "Skriv dato"), InlineData("program=", "minst én")]
+    public async Task a_mistake_is_explained_and_stays_in_the_form(string typed, string message)
+    {
+        await Publish();
+
+        await staff.Press("Lagre", Fields(typed));
+
+        Says(message);
+        Assert.Equal(Fields(typed)[0].Value, Typist.ValueOf(staff, Fields(typed)[0].Name)?.Trim());
+        Assert.Equal(Unchanged, await Agenda());
+    }
+
+    [Theory]
+    [InlineData(false, "dag-ny=2099-03-12")]
+    [InlineData(false, "dag-2099-03-26=2099-03-17")]
+    [InlineData(false, "program=26.3. 18–20 B\n2.4. 18–20 C")]
+    [InlineData(false, "dag-2099-03-19=2099-03-17", "dag-ny=2099-03-19")]
+    [InlineData(false, "dag-2099-03-19=2099-03-17", "dag-2099-03-17=2099-03-19")]
+    [InlineData(true, "dag-2099-03-19=2099-03-17", "dag-ny=2099-03-10")]
+    [InlineData(true, "dag-2099-03-19=2099-03-12&senere-dager=on")]
+    [InlineData(true, "start-2099-03-19=17:00")]
+    public async Task the_page_says_moved_only_if_the_first_day_has_moved(bool isMoved, params string[] saves)
+    {
+        await Publish();
+        foreach (var typed in saves)
+        {
+            await staff.Press("Lagre", Fields(typed));
+            Says("Lagret");
+        }
+
+        await staff.Follow("Vis på nettstedet");
+
+        Assert.Equal(isMoved, staff.Text.Contains("Flyttet fra"));
+        Assert.Equal(isMoved, staff.Text.Contains("Flyttet fra torsdag 19. mars 2099 kl. 18."));
+    }
+
+    [Fact]
+    public async Task a_course_in_a_past_year_asks_first_and_invites_nobody()
+    {
+        await Publish(("fra", "2020-03-05T18:00"), ("adgang", "WalkIn"));
+        Says("Starten har allerede vært");
+
+        await staff.Press("Ja, det stemmer");
+        await staff.Follow("Vis på nettstedet");
+
+        Says("Dette er over");
+        staff.ShowsNo("Bare kom");
+    }
+
+    [Theory, InlineData("Ja, det stemmer", "9.4"), InlineData("Nei, hopp over fridagene", "16.4")]
+    public async Task staff_decide_on_a_holiday_in_a_new_course(string answer, string lastDay)
+    {
+        await Publish(("ganger", "4"));
+        Says("torsdag 9. april 2099 (Skjærtorsdag)");
+
+        await staff.Press(answer);
+
+        Assert.Equal($"{Unchanged}, {lastDay} 18-20", await Agenda());
+    }
+
+    [Fact]
+    public async Task a_move_onto_a_holiday_asks_first()
+    {
+        await Publish();
+
+        await staff.Press("Lagre", Fields("dag-2099-03-19=2099-03-26&senere-dager=on"));
+
+        Says("(Skjærtorsdag)");
+        await staff.Press("Ja, det stemmer");
+        Assert.Equal("26.3 18-20, 2.4 18-20, 9.4 18-20", await Agenda());
+    }
+
+    [Fact]
+    public async Task a_copy_asks_about_its_holiday_and_can_lose_that_day()
+    {
+        await Publish();
+        await staff.Press("Lag den", ("dag", "2099-05-07"));
+
+        await staff.Press("Publiser");
+
+        Says("holder stengt: torsdag 21. mai 2099 (Kristi himmelfartsdag)");
+        await staff.Press("Tilbake til skjemaet");
+        await staff.Press("Publiser", ("dag-2099-05-21", ""));
+        Assert.Equal($"{Unchanged}, 7.5 18-20, 14.5 18-20", await Agenda());
+    }
+
+    [Fact]
+    public async Task a_proposed_start_moves_all_days_of_a_draft()
+    {
+        await Publish();
+        await staff.Press("Lag den", ("dag", "2099-09-03"));
+
+        await staff.PressEnter(("dato-fra", "2099-10-15T17:00"));
+        await staff.Press("Velg torsdag 15. oktober 2099 kl. 17");
+
+        Assert.Equal("19:00", Typist.ValueOf(staff, "slutt-2099-10-29"));
+    }
+
+    [Fact]
+    public async Task a_cancelled_day_stays_on_the_page_until_it_is_added_again()
+    {
+        await Publish();
+        var form = staff.Address;
+        await staff.Press("Avlys");
+        await staff.Press("Gå videre", ("avlyst-dag", "2099-03-26"));
+        await staff.PressEnter(("grunn", "Snøstorm"));
+
+        await staff.Follow("Vis på nettstedet");
+
+        Says("Avlyst: torsdag 26. mars 2099 kl. 18–20");
+        Says("Snøstorm");
+        await staff.Open(form);
+        await staff.Press("Lagre", ("dag-ny", "2099-03-26"));
+        await staff.Follow("Vis på nettstedet");
+        staff.ShowsNo("Avlyst");
+    }
+
+    [Fact]
+    public async Task a_short_programme_leaves_the_hours_of_every_day()
+    {
+        await Publish(("program", "19.00–19.30 Te"));
+
+        Assert.Equal(Unchanged, await Agenda());
+    }
+
+    [Theory]
+    [InlineData("start-2099-03-19=17:00", "Lagret", "19.3 17-20, 27.3 18-20, 2.4 18-20")]
+    [InlineData("start-2099-03-26=17:00", "lista over dager er endret", "19.3 18-20, 27.3 18-20, 2.4 18-20")]
+    public async Task a_colleagues_move_stays_and_drops_no_input_silently(string typed, string message, string days)
+    {
+        await Publish();
+        using var colleague = await Visitor.For(gateway, centre);
+        await colleague.Open(staff.Address);
+        await colleague.Press("Lagre", ("dag-2099-03-26", "2099-03-27"));
+
+        await staff.Press("Lagre", Fields(typed));
+
+        Says(message);
+        Assert.Equal(days, await Agenda());
+    }
+
+    private static (string Name, object? Value)[] Fields(string typed) =>
+        [.. typed.Split('&').Select(it => it.Split('=')).Select(it => (it[0], (object?)it[1]))];
+
+    private async Task Publish(params (string, object?)[] typed)
+    {
+        centre = await gateway.Centre();
+        staff = await Visitor.For(gateway, centre);
+        await staff.Open($"/desk/{centre}/aktiviteter/ny");
+        await staff.PublishActivity([("tittel", "Mestring"), ("fra", "2099-03-19T18:00"), ("ganger", "3"), .. typed]);
+    }
+
+    private async Task<string> Agenda()
+    {
+        var agenda = await gateway.Public.Get($"/v1/agenda?centre={centre}&from=2099-01-01&to=2099-12-01");
+        var days =
+            from day in agenda.IsStatus(200).Items
+            let starts = Oslo.Local(day.GetProperty("starts").GetDateTimeOffset())
+            select $"{starts:d.M H}-{Oslo.Local(day.GetProperty("ends").GetDateTimeOffset()).Hour}";
+        return string.Join(", ", days);
+    }
+
+    private void Says(string text) => staff.Shows(text);
+}

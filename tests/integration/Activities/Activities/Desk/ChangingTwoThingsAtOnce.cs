@@ -1,0 +1,128 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Activities;
+using NetworkBackend.Callers;
+using NetworkBackend.Persons;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Activities.Desk;
+
+/// <summary>Such a command is one transaction, or repeating it completes it. Its first step alone stands in for a crash.</summary>
+[Collection("desk")]
+public class ChangingTwoThingsAtOnce(RunningGateway gateway)
+{
+    private static readonly RegistrantDetails kari = new(
+        "Kari",
+        Email: null,
+        Phone: null,
+        Note: null,
+        ExternalId: null
+    );
+
+    private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
+
+    [Fact]
+    public async Task gives_a_colleague_the_missing_link()
+    {
+        var (centre, command, id) = (await gateway.Centre(), NewCommand(), Guid.NewGuid().ToString("N")[..24]);
+        NewColleague colleague = new(
+            new($"per-{id}"),
+            new("Kari", Email: null),
+            new(new(centre), Role.Editor),
+            new($"key-{id}"),
+            "Lenke"
+        );
+        Assert.True(
+            (
+                await Grains
+                    .Person(colleague.Person)
+                    .RegisterAs(command, colleague.Details, colleague.Authority, default)
+            ).Succeeded
+        );
+
+        var secret = (await Grains.Colleagues.Add(command, colleague, default)).Value?.Secret;
+
+        Assert.NotNull(secret);
+        Assert.Equal(secret, (await Grains.Colleagues.Add(command, colleague, default)).Value?.Secret);
+        Assert.Single((await gateway.Operator.Get($"/v1/centres/{centre}/staff")).Items);
+    }
+
+    [Fact]
+    public async Task records_the_missing_attendance_but_none_for_a_day_to_come()
+    {
+        var (centre, command, starts) = (await gateway.Centre(), NewCommand(), TestClock.Now.AddHours(2));
+        var physical = new { capacity = 5, shares = new[] { new { centre, seats = 2 } } };
+        var course = await gateway.Operator.Post(
+            "/v1/activities",
+            new
+            {
+                owner = centre,
+                kind = "course",
+                title = "Kurs",
+                format = "physical",
+                starts,
+                ends = starts.AddDays(4),
+                pools = new { physical, sharesUntil = starts.AddMinutes(-1) },
+            }
+        );
+        var path = $"/v1/activities/{course.IsStatus(201).Text("id")}";
+        (await gateway.Operator.Post($"{path}/confirm", new { announce = false }, IfMatch.Any)).IsStatus(200);
+        (await gateway.Operator.Post($"{path}/open", null, IfMatch.Any)).IsStatus(200);
+        var activity = SendingPeopleWhoSignedUp.Grain(gateway, path);
+        var entered = await activity.Enter(
+            command,
+            new(AttendanceMode.Physical, 1, new(centre), Organisation: null, Person: null, kari),
+            default
+        );
+
+        var admitted = (await activity.Admit(command, new(centre), kari, party: 1, day: null, default)).Value;
+        var later = await activity.Admit(
+            NewCommand(),
+            new(centre),
+            kari with
+            {
+                Name = "Ola",
+            },
+            party: 1,
+            Oslo.DayOf(starts).AddDays(2),
+            default
+        );
+
+        Assert.Equal((entered.Value!.Id, RegistrationState.Attended), (admitted!.Id, admitted.State));
+        Assert.Null(later.Refusal);
+        Assert.Equal((RegistrationState.Registered, centre), (later.Value!.State, later.Value.ShareOf?.Value));
+    }
+
+    [Theory]
+    [InlineData("note", "Rullestol", 1), InlineData("phone", "912 34 568", 2)]
+    public async Task corrects_details_and_party_together_or_not_at_all(string field, string value, int events)
+    {
+        var (editor, _, path) = await RegisteringByName.Open(gateway, seats: 3);
+        (await editor.Post($"{path}/registrations", new { mode = "physical", name = "Ola" })).IsStatus(201);
+        var entered = await editor.Post(
+            $"{path}/registrations",
+            new
+            {
+                mode = "physical",
+                name = "Kari",
+                phone = "912 34 567",
+                note = "Nei",
+            }
+        );
+        var registration = $"{path}/registrations/{entered.Text("id")}";
+        Dictionary<string, object> Change(int party) => new() { [field] = value, ["party"] = party };
+
+        (await editor.Patch(registration, Change(party: 3))).IsProblem(409, "registration.group_full");
+        Assert.Equal(entered.Text(field), (await editor.Get(registration)).Text(field));
+        (await editor.Patch(registration, Change(party: 2))).IsStatus(200);
+
+        var stored = await editor.Get(registration);
+        Assert.Equal((value, 2), (stored.Text(field), stored.Json.GetProperty("party").GetInt32()));
+        var stream = SendingPeopleWhoSignedUp.Grain(gateway, path).GetGrainId().ToString();
+        var log = await gateway.Services.GetRequiredService<IEventStore>().Read(stream, 0, 100, default);
+        Assert.Single(log.TakeLast(events).DistinctBy(it => it.At));
+    }
+
+    private Command NewCommand() => new(Caller.System, gateway.Name("command"), "");
+}

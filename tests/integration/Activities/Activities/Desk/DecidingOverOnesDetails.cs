@@ -1,0 +1,209 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Attention;
+using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Tests.Activities.Access;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Activities.Desk;
+
+/// <summary>People who sign up see, correct and erase what is stored about that, and so does the centre for them.</summary>
+[Collection("desk")]
+public class DecidingOverOnesDetails(RunningGateway gateway)
+{
+    /// <summary>An activity that is open for registration, of a centre with a telephone.</summary>
+    private async Task<(string Centre, string Activity)> Open(int? seats = null)
+    {
+        var centre = await gateway.Centre();
+        object profile = new
+        {
+            kind = "local",
+            name = centre,
+            contact = new { telephone = "62 50 97 55", address = "Storgata 1, Hamar" },
+        };
+        (await gateway.Operator.Put($"/v1/centres/{centre}", profile, IfMatch.Any)).IsStatus(200);
+        DateTimeOffset starts = new(2099, 1, 19, 17, 0, 0, TimeSpan.Zero);
+        var activity = (
+            await gateway.Operator.Post(
+                "/v1/activities",
+                ExampleItems.Activity(centre, starts, starts.AddHours(2), "Selvhjelp", seats: seats, place: "Hamar")
+            )
+        )
+            .IsStatus(201)
+            .Text("id");
+        (
+            await gateway.Operator.Post($"/v1/activities/{activity}/confirm", new { announce = false }, IfMatch.Any)
+        ).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/activities/{activity}/open", null, IfMatch.Any)).IsStatus(200);
+        return (centre, activity);
+    }
+
+    private async Task<Visitor> SignUp(string activity, string name, string note = "")
+    {
+        Visitor visitor = new(gateway.Public.Http.BaseAddress!);
+        await visitor.Open($"/pamelding/{activity}");
+        await visitor.Press("Meld meg på", ("navn", name), ("kontakt", $"{name}@example.org"), ("merknad", note));
+        return visitor;
+    }
+
+    private static string? Field(Visitor visitor, string name) =>
+        visitor.Page.QuerySelector($"[name={name}]") is { } field
+            ? field.GetAttribute("value") ?? field.TextContent.Trim()
+            : null;
+
+    [Fact]
+    public async Task shows_who_reads_it_and_whom_to_call()
+    {
+        var (centre, activity) = await Open();
+        using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
+        await visitor.Open($"/pamelding/{activity}");
+        visitor.Shows($"Bare {centre} ser hvem du er");
+
+        using var eva = await SignUp(activity, "eva");
+        eva.Shows("Storgata 1, Hamar");
+        Assert.NotNull(eva.Page.QuerySelector("a[href='tel:+4762509755']"));
+        Assert.DoesNotContain("Selvhjelp", eva.Page.Title, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task corrects_and_erases_it_with_the_private_link()
+    {
+        var (centre, activity) = await Open();
+        using var eva = await SignUp(activity, "eva", "Bruker rullestol");
+        Assert.Equal(
+            ("eva", "eva@example.org", "Bruker rullestol"),
+            (Field(eva, "navn"), Field(eva, "epost"), Field(eva, "merknad"))
+        );
+
+        await eva.Press("Lagre det jeg har rettet", ("navn", "Eva Riktig"), ("merknad", ""));
+        Assert.Equal(("Eva Riktig", ""), (Field(eva, "navn"), Field(eva, "merknad")));
+        await eva.Press("Lagre det jeg har rettet", ("epost", ""));
+        Assert.Equal(422, eva.Status);
+
+        var link = eva.Path;
+        await eva.Press("Slett meg");
+        eva.Shows("Du er slettet");
+        await eva.Open(link);
+        Assert.Contains("/mistet-lenken", eva.Address, StringComparison.Ordinal);
+        using var organiser = await Visitor.For(gateway, centre);
+        await organiser.Open($"/desk/{centre}/aktiviteter/{activity}/folk");
+        organiser.ShowsNo("Eva");
+    }
+
+    [Fact]
+    public async Task corrects_and_erases_it_at_the_desk_also_after_somebody_signed_off()
+    {
+        var (centre, activity) = await Open();
+        using var eva = await SignUp(activity, "eva", "Bruker rullestol");
+        using var organiser = await Visitor.For(gateway, centre);
+        var list = $"/desk/{centre}/aktiviteter/{activity}/folk";
+        await organiser.Open(list);
+        await organiser.Press("Lagre endringen", ("navn", "Eva Riktig"), ("telefon", "912 34 567"));
+        Assert.Equal("Eva Riktig", organiser.Page.QuerySelector(".tasks h3")!.TextContent);
+
+        await eva.Open(eva.Path);
+        await eva.Press("Jeg kan ikke komme");
+        await organiser.Open(list);
+        organiser.Shows("Kommer ikke likevel");
+        organiser.Shows("Eva Riktig");
+        organiser.ShowsNo("rullestol");
+
+        await organiser.Press("Slett");
+        organiser.ShowsNo("Eva");
+    }
+
+    /// <summary>Earlier releases gave no link to people whom organisers entered.</summary>
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task says_yes_or_no_to_a_free_seat_whoever_registered_the_person(bool isFromEarlierRelease)
+    {
+        var (_, activity) = await Open(seats: 1);
+        var there = $"/v1/activities/{activity}/registrations";
+        var first = (await gateway.Operator.Post(there, new { mode = "physical", name = "Ola" }))
+            .IsStatus(201)
+            .Text("id");
+        var address = $"{gateway.Name("eva")}@example.org";
+        var second = (
+            await gateway.Operator.Post(
+                there,
+                new
+                {
+                    mode = "physical",
+                    name = "Eva",
+                    email = address,
+                }
+            )
+        ).IsStatus(201).Text("id");
+        await gateway
+            .Services.GetRequiredService<IDatabase>()
+            .Write(async session =>
+            {
+                await session.Execute(
+                    $"UPDATE registrant SET link = NULL WHERE registration = {(isFromEarlierRelease ? second : "")}"
+                );
+                await session.Commit();
+                return true;
+            });
+        (await gateway.Operator.Post($"{there}/{first}/cancel", null)).IsStatus(200);
+
+        var mailer = gateway.Services.GetRequiredService<IGrainFactory>().Mailer;
+        await mailer.Start(CancellationToken.None);
+        await mailer.Start(CancellationToken.None);
+        var offer = gateway.Post.Sent.Last(it => it.Address == address);
+        Assert.Equal("Ledig plass: avtale 19.1.2099 kl. 18.00", offer.Subject);
+        Assert.Contains("Si ja eller nei her", offer.Text, StringComparison.Ordinal);
+
+        using Visitor eva = new(gateway.Public.Http.BaseAddress!);
+        await eva.Open(offer.Text[offer.Text.IndexOf("/pamelding/", StringComparison.Ordinal)..].Split('\n')[0].Trim());
+        eva.Shows("Nei takk");
+        await eva.Press("Ja, jeg vil ha plassen");
+        eva.Shows("Du har plass");
+    }
+
+    [Fact]
+    public async Task reads_there_whom_to_call_because_an_email_did_not_arrive_and_sends_it_to_the_corrected_address()
+    {
+        var (centre, activity) = await Open();
+        var (typo, right) = ($"{gateway.Name("eva")}@gmial.example", $"{gateway.Name("eva")}@gmail.example");
+        gateway.Post.Refused[typo] = MailFault.Refused;
+        using Visitor eva = new(gateway.Public.Http.BaseAddress!);
+        await eva.Open($"/pamelding/{activity}");
+        await eva.Press("Meld meg på", ("navn", "Eva"), ("kontakt", typo));
+        await Waiting.Until(() => gateway.Post.Tried.Contains(typo));
+
+        using var organiser = await Visitor.For(gateway, centre);
+        var list = $"/desk/{centre}/aktiviteter/{activity}/folk";
+        await Waiting.Until(async () =>
+        {
+            await organiser.Open(list);
+            return organiser.Text.Contains($"E-posten til {typo} kom ikke fram", StringComparison.Ordinal);
+        });
+        await eva.Open(eva.Path);
+        eva.Shows($"E-posten til {typo} kom ikke fram");
+
+        await organiser.Press("Lagre endringen", ("epost", right));
+        organiser.ShowsNo("kom ikke fram");
+        Assert.Contains(right, await gateway.Behind(await gateway.MailedLink(right)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task gives_nobody_the_link_of_another_who_sent_the_same_without_our_form()
+    {
+        var (_, activity) = await Open();
+        async Task<Visitor> Send()
+        {
+            Visitor visitor = new(gateway.Public.Http.BaseAddress!);
+            await visitor.Send(
+                new(HttpMethod.Post, $"/pamelding/{activity}")
+                {
+                    Content = new FormUrlEncodedContent([new("navn", "Eva"), new("kontakt", "912 34 567")]),
+                }
+            );
+            return visitor;
+        }
+
+        using var somebody = await Send();
+        Assert.Equal((422, $"/pamelding/{activity}"), (somebody.Status, somebody.Address));
+        await somebody.Press("Meld meg på");
+        somebody.Shows("Du har plass");
+    }
+}

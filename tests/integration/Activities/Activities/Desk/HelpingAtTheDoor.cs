@@ -1,0 +1,138 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Activities.Desk;
+
+[Collection("desk")]
+public class HelpingAtTheDoor(RunningGateway gateway)
+{
+    /// <summary>An activity with a participant, and its organiser, who looks at the list.</summary>
+    private async Task<(Visitor Organiser, string Activity)> Open(bool isSoon)
+    {
+        var starts = isSoon ? TypedTime.Soon : new(2099, 1, 19, 17, 0, 0, TimeSpan.Zero);
+        string Local(int hours) => TypedTime.Of(starts.AddHours(hours));
+        var centre = await gateway.Centre();
+        var organiser = await Visitor.For(gateway, centre);
+        await organiser.Open($"/desk/{centre}/aktiviteter/ny");
+        await organiser.Press(
+            "Lagre",
+            ("tittel", "Kaffe"),
+            ("sted", "Hamar"),
+            ("plasser", "9"),
+            ("fra", Local(0)),
+            ("til", Local(2))
+        );
+        await organiser.PublishActivity();
+        var path = organiser.Path;
+        using Visitor participant = new(gateway.Public.Http.BaseAddress!);
+        await participant.Open($"/pamelding/{path.Split('/')[^1]}");
+        await participant.Press(
+            "Meld meg på",
+            ("navn", "Åse Berg"),
+            ("kontakt", "912 34 567"),
+            ("merknad", "Rullestol")
+        );
+        await organiser.Open($"{path}/folk");
+        return (organiser, path.Split('/')[^1]);
+    }
+
+    private static string LinkIn(Visitor organiser) =>
+        new Uri(organiser.Page.QuerySelector("#dor input[readonly]")!.GetAttribute("value")!).AbsolutePath;
+
+    private async Task<Visitor> Volunteer(string link)
+    {
+        Visitor volunteer = new(gateway.Public.Http.BaseAddress!);
+        await volunteer.Open(link);
+        return volunteer;
+    }
+
+    [Fact]
+    public async Task shows_names_and_who_has_come_and_nothing_else()
+    {
+        var (organiser, activity) = await Open(isSoon: true);
+        using var disposed = organiser;
+        await organiser.Press("Lag en lenke");
+        using var one = await Volunteer(LinkIn(organiser));
+        using var two = await Volunteer(LinkIn(organiser));
+
+        // Chats open links to show what is there.
+        Assert.DoesNotContain("Åse", one.Page.Source.Text, StringComparison.Ordinal);
+        Assert.Equal("strict-origin", one.Headers.GetValues("Referrer-Policy").Single());
+        await one.Press("Åpne lista");
+        one.Shows("0 av 1 har møtt");
+        Assert.All(["912 34 567", "91234567", "Rullestol"], it =>
+            Assert.DoesNotContain(it, one.Page.Source.Text, StringComparison.Ordinal)
+        );
+        Assert.DoesNotContain(one.Page.QuerySelectorAll("a"), it =>
+            it.GetAttribute("href")!.StartsWith("/desk", StringComparison.Ordinal)
+        );
+        await one.Press("Kryss av");
+        await two.Press("Åpne lista");
+        two.Shows("1 av 1 har møtt");
+        await two.Press("Angre");
+        two.Shows("0 av 1 har møtt");
+
+        var log = (await gateway.Operator.Get($"/v1/audit?stream=activity/{activity}&limit=2")).Items.Select(it =>
+            it.GetProperty("sentence").GetString()!
+        );
+        Assert.All(log, it =>
+            Assert.Matches("^Somebody who is not named .* with the link for the door that per-[a-z0-9]+ made\\.$", it)
+        );
+    }
+
+    [Fact]
+    public async Task ends_when_the_link_is_replaced_or_withdrawn_or_its_maker_leaves()
+    {
+        var (organiser, _) = await Open(isSoon: false);
+        using var disposed = organiser;
+        await organiser.Press("Lag en lenke");
+        var first = LinkIn(organiser);
+        using var volunteer = await Volunteer(first);
+        volunteer.Shows("Lista kommer her");
+
+        await organiser.Press("Lag en ny, så den gamle ikke virker");
+        var second = LinkIn(organiser);
+        await Expect(volunteer, (first, 404), (second, 200));
+        await organiser.Press("Trekk tilbake lenken");
+        await organiser.Press("Lag en lenke");
+        var third = LinkIn(organiser);
+        await Expect(volunteer, (second, 404), (third, 200));
+
+        var centre = organiser.CurrentOrganisation;
+        var maker = (await gateway.Operator.Get($"/v1/centres/{centre}/staff"))
+            .Items.Single()
+            .GetProperty("person")
+            .GetString();
+        (await gateway.Operator.Delete($"/v1/centres/{centre}/staff/{maker}")).IsStatus(204);
+        await Expect(volunteer, (third, 404));
+    }
+
+    [Fact]
+    public async Task can_be_asked_for_by_programs_that_may_read_names()
+    {
+        var (organiser, activity) = await Open(isSoon: false);
+        using var disposed = organiser;
+        var centre = organiser.CurrentOrganisation;
+        var there = $"/v1/activities/{activity}/door-link";
+        (await (await gateway.KeyFor(centre, "editor", "activities.write")).Post(there, null)).IsProblem(
+            403,
+            "registration.names_out_of_scope"
+        );
+        var key = await gateway.KeyFor(centre, "editor", "activities.write", "registrations.read");
+        var link = (await key.Post(there, null)).IsStatus(201).Text("link");
+        using var volunteer = await Volunteer(link);
+        Assert.Equal(200, volunteer.Status);
+
+        (await gateway.Operator.Delete($"/v1/keys/key-{key.Key!.Split('_')[1]}")).IsStatus(204);
+        await Expect(volunteer, (link, 404));
+    }
+
+    private static async Task Expect(Visitor volunteer, params (string Link, int Status)[] all)
+    {
+        foreach (var (link, status) in all)
+        {
+            await volunteer.Open(link);
+            Assert.Equal(status, volunteer.Status);
+        }
+    }
+}

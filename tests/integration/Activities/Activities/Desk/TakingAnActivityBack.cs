@@ -1,0 +1,256 @@
+using System.Text;
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Activities;
+using NetworkBackend.Callers;
+using NetworkBackend.Tests.Activities.Access;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.UnsavedTexts.Desk;
+using NetworkBackend.Web.Desk.Activities;
+
+namespace NetworkBackend.Tests.Activities.Desk;
+
+/// <summary>A course of three evenings with a co-organiser. Two participants have e-mail, and one has not.</summary>
+[Collection("desk")]
+[Trait("Size", "rest")]
+public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
+{
+    private const string Sensitive = "Kari er syk";
+    private const string Counts = "2 får e-post. 1 må ringes.";
+
+    private Visitor staff = null!;
+    private string owner = "",
+        partner = "",
+        id = "";
+
+    private string Desk => $"/desk/{owner}/aktiviteter/{id}";
+
+    private string Api => $"/v1/activities/{id}";
+
+    private IActivityGrain Grain => gateway.Services.GetRequiredService<IGrainFactory>().Activity(new(id));
+
+    public void Dispose() => staff?.Dispose();
+
+    /// <summary>The last column is what page, feed and calendar begin to show, stop ("!") or keep ("=").</summary>
+    [Theory]
+    [InlineData("cancel", $"Avlyst. {Counts}", "!Meld deg på|Avlyst|STATUS:CANCELLED")]
+    [InlineData("postpone", $"Utsatt, uten ny dato. {Counts}", "Utsatt|Utsatt|Utsatt")]
+    [InlineData("postpone to Easter", $"Flyttet til ny tid. {Counts}", "13. april 2099|Snøstorm|DTSTART:20990413")]
+    [InlineData("cancel a day", $"Én dag er avlyst. {Counts}", "Snøstorm|Snøstorm|!CONFIRMED\r\nDTSTART:20990126")]
+    [InlineData("undo", $"Den blir noe av likevel. {Counts}", "Meld deg på|!Avlyst|!STATUS:CANCELLED")]
+    [InlineData("erase", "Lagret. Det som sto før, er slettet for godt.", "!Torunn|!Torunn|=STATUS:CANCELLED")]
+    [InlineData("leave", "Dere står ikke som arrangør, og vi ber folk ringe", "ikke avklart|Ring først|TENTATIVE")]
+    public async Task the_action_survives_every_question_and_is_public(string action, string says, string shows)
+    {
+        await PublishCourse();
+        if (action is "undo" or "erase")
+        {
+            var cancellation = new { to = "cancelled", reason = "Torunn har reist" };
+            (await gateway.Operator.Post($"{Api}/shape", cancellation, IfMatch.Any)).IsStatus(200);
+        }
+
+        await AssertPublic(shows, isDone: false);
+        await staff.Open(Desk);
+
+        await (
+            action switch
+            {
+                "cancel" => Change("Avlys", day: "alle"),
+                "cancel a day" => Change("Avlys", day: "2099-01-26"),
+                "postpone" => Change("Utsett"),
+                "postpone to Easter" => Change("Utsett", meetsHoliday: true),
+                "undo" => Change("Angre avlysningen"),
+                "erase" => EraseReason(),
+                _ => LeaveAsHost(),
+            }
+        );
+
+        Assert.StartsWith(says, staff.Page.QuerySelector(".done")?.TextContent ?? staff.Text, StringComparison.Ordinal);
+        await AssertPublic(shows, isDone: true);
+    }
+
+    [Fact]
+    public async Task only_saving_gives_a_begun_cancellation_up()
+    {
+        await PublishCourse();
+        await staff.Press("Avlys", ("pris", "50 kroner"));
+        await staff.Press("Tilbake til skjemaet");
+        Says("Ingenting er avlyst ennå");
+
+        await staff.Press("Bare lagre endringene");
+
+        var stored = await gateway.Public.Get(Api);
+        Assert.Equal(("open", "50 kroner"), (stored.Text("state"), stored.Text("price")));
+    }
+
+    [Fact]
+    public async Task an_old_session_gets_the_numbers_without_the_names()
+    {
+        await PublishCourse();
+        var old = Caller.System with { IsOldSession = true };
+        var oneSeat = ActivityChange.None with { Pools = new(new(1, []), Digital: null, SharesUntil: null) };
+        var shape = Activities.Example.To(ActivityShape.Physical);
+
+        var outcome = (await Grain.PreviewSave(old, oneSeat, shape, default)).Value!;
+
+        AffectedPeople unnamed = new(outcome.Activity, outcome.Affected, Mailed: [], ToRing: [], HasMail: true);
+        ChangePreview preview = new(outcome.Activity, outcome, unnamed, Reason: "");
+        Assert.Equal((2, 0), (preview.Losing.Length, preview.Choosing));
+        Assert.Single(outcome.Affected, it => it.HasEmail);
+    }
+
+    [Fact]
+    public async Task an_emptied_field_is_removed_or_refused()
+    {
+        (string Name, object? Value)[] filled =
+        [
+            ("tittel", "Te"),
+            ("fra", "2099-01-19T18:00"),
+            ("til", "2099-01-19T21:00"),
+            ("om", "Vi prater."),
+            ("sted", "Salen"),
+            ("pris", "50 kroner"),
+            ("mottak", "Vi står i døra"),
+            ("program", "18.00–19.00 Te"),
+            ("frist", "2099-01-10"),
+            ("plasser", "9"),
+            ("nettplasser", "4"),
+            ("bevis", "1"),
+            ("mote", "https://mote.example/te"),
+            ("pamelding", "https://kurs.example/te"),
+        ];
+        await Publish([("format", "Hybrid"), .. filled]);
+
+        List<string> silentlyKept = [];
+        foreach (var (name, _) in filled)
+        {
+            // Another person each time, because a refused form comes back as unsaved text.
+            using var colleague = await Visitor.For(gateway, owner);
+            await colleague.Open(Desk);
+            Assert.NotEmpty(Typist.ValueOf(colleague, name)!);
+            await colleague.Press("Lagre", (name, ""));
+            if (!string.IsNullOrWhiteSpace(Typist.ValueOf(colleague, name)))
+            {
+                silentlyKept.Add(name);
+            }
+        }
+
+        Assert.Empty(silentlyKept);
+    }
+
+    private async Task Change(string button, string? day = null, bool meetsHoliday = false)
+    {
+        if (meetsHoliday)
+        {
+            await MeetFormQuestions(button, ("dag-2099-01-19", "2099-03-30"), ("senere-dager", "on"));
+            Says("(2. påskedag)");
+        }
+        else
+        {
+            await MeetFormQuestions(button, ("hvor", "annet"), ("sted", "Nyhavn 17, København"));
+        }
+
+        await ToPreview();
+        await staff.Press("Tilbake til skjemaet", ("grunn", Sensitive));
+        await PressMain();
+        await ToPreview();
+        await PressMain();
+        await staff.Press("Rett teksten");
+        Assert.Equal(Sensitive, Typist.ValueOf(staff, "grunn"));
+        await PressMain(("grunn", "Snøstorm"));
+
+        async Task ToPreview()
+        {
+            await staff.Press("Ja, det stemmer");
+            if (day is not null)
+            {
+                await staff.Press("Gå videre", ("avlyst-dag", day));
+            }
+
+            Says(Counts);
+        }
+    }
+
+    private Task EraseReason() => MeetFormQuestions("Lagre", ("siste-grunn", " "), ("slett-gammelt", "on"));
+
+    /// <summary>A colleague's edit, personal data and a mistake each lead back to the form.</summary>
+    private async Task MeetFormQuestions(string button, params (string, object?)[] typed)
+    {
+        (await gateway.Operator.Patch(Api, new { price = "Gratis" }, IfMatch.Any)).IsStatus(200);
+        await staff.Press(button, [("pris", "50 kroner"), ("om", Sensitive), .. typed]);
+        Assert.NotNull(staff.Page.QuerySelector("[name=velg-pris]"));
+        await PressMain();
+        await staff.Press("Rett teksten");
+        await PressMain(("om", "Vi maler."), ("frist", "2020-01-01"));
+        Says("Siste dag for påmelding har vært");
+        await staff.PressEnter(("frist", ""));
+    }
+
+    private async Task LeaveAsHost()
+    {
+        staff.Dispose();
+        staff = await Visitor.For(gateway, partner);
+        await staff.Open($"/desk/{partner}/aktiviteter/{id}");
+        Says("Dette er i huset deres. Sier dere nei");
+        await staff.Press("Ta bort navnet vårt");
+        Assert.Single((await gateway.Public.Get(Api)).Json.GetProperty("organisers").EnumerateArray());
+    }
+
+    /// <summary>Presses the highlighted button, as somebody does who does not read it.</summary>
+    private Task PressMain(params (string, object?)[] typed)
+    {
+        var button = staff.Page.QuerySelector(".send button:not(.quiet), .theirs .answers button:not(.quiet)")!;
+        return staff.Press(button.TextContent.Trim(), typed);
+    }
+
+    private async Task AssertPublic(string shows, bool isDone)
+    {
+        await Waiting.Until(() => Grain.Tell(default));
+        using var guest = await gateway.Visit($"/aktiviteter/{id}");
+        string[] outputs =
+        [
+            guest.Text,
+            await Read($"/feeds/centres/{owner}.rss"),
+            await Read($"/calendars/appointments/{id}.ics"),
+        ];
+        Assert.All(outputs.Zip(shows.Split('|')), pair =>
+        {
+            var (output, sign) = pair;
+            var isShown = output.Contains(sign.TrimStart('!', '='), StringComparison.OrdinalIgnoreCase);
+            var isExpected = sign.StartsWith('=') || isDone != sign.StartsWith('!');
+            Assert.True(isShown == isExpected, $"{sign}, done: {isDone}, in {output}");
+            Assert.DoesNotContain(Sensitive, output, StringComparison.Ordinal);
+        });
+    }
+
+    private async Task<string> Read(string path) =>
+        Encoding
+            .UTF8.GetString((await gateway.Public.Get(path)).IsStatus(200).Body)
+            .Replace("\r\n ", "", StringComparison.Ordinal);
+
+    private async Task Publish(params (string, object?)[] typed)
+    {
+        owner = await gateway.Centre();
+        staff = await Visitor.For(gateway, owner);
+        await staff.Open($"/desk/{owner}/aktiviteter/ny");
+        await staff.PublishActivity(typed);
+        id = staff.CurrentId;
+    }
+
+    private async Task PublishCourse()
+    {
+        partner = await gateway.Centre();
+        await Publish(("tittel", "Malekurs"), ("fra", "2099-01-19T18:00"), ("ganger", "3"));
+        var together = new { organisers = new[] { partner }, location = new { kind = "house", centre = partner } };
+        (await gateway.Operator.Patch(Api, together, IfMatch.Any)).IsStatus(200);
+        (await gateway.Operator.Post($"{Api}/organisers/{partner}/accept", null)).IsStatus(200);
+        foreach (var contact in new[] { gateway.Mailbox("ola"), gateway.Mailbox("per"), "912 34 567" })
+        {
+            using var guest = await gateway.SignUp(Api, "Ola", contact);
+        }
+
+        await staff.Open(Desk);
+    }
+
+    private void Says(string text) => staff.Shows(text);
+}

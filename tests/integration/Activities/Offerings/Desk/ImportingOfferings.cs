@@ -1,0 +1,202 @@
+using System.Text;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Offerings.Desk;
+
+/// <summary>A centre has its week in Excel, and wants it on the site.</summary>
+[Collection("desk")]
+[Trait("Size", "rest")]
+public class ImportingOfferings(RunningGateway gateway)
+{
+    private const string List =
+        "Ukeplan\n\nNavn\tDag\tTid\tSted\nÅpen kafé\tmandag og torsdag\t10-14\tStorgata 5, Hamar\nTurgruppe\ttirsdag\tkl. 12\tHamar";
+
+    [Fact]
+    public async Task stores_nothing_before_somebody_says_so_and_asks_about_what_is_not_clear()
+    {
+        var centre = await gateway.Centre();
+        using var writer = await Read(centre, List);
+
+        writer.Shows("2 rader er lest. Én trenger svar.");
+        writer.Shows("Rad 5");
+        writer.Shows("Når slutter det?");
+        Assert.Empty(await Titles(centre));
+    }
+
+    [Fact]
+    public async Task publishes_the_rows_that_are_clear_and_the_others_after_their_answer()
+    {
+        var centre = await gateway.Centre();
+        using var writer = await Read(centre, List);
+
+        await writer.Press("Publiser 1 tilbud");
+        Assert.Equal(["Åpen kafé"], await Titles(centre));
+        await writer.Press("Les på nytt", ("nar-5", "tirsdag 12–14"));
+        await writer.Press("Publiser 1 tilbud");
+
+        Assert.Equal(["Turgruppe", "Åpen kafé"], await Titles(centre));
+    }
+
+    [Fact]
+    public async Task adds_nothing_twice()
+    {
+        var centre = await gateway.Centre();
+        using (var first = await Read(centre, List))
+        {
+            await first.Press("Publiser 1 tilbud");
+        }
+
+        using var again = await Read(
+            centre,
+            List.Replace("mandag og torsdag\t10-14", "tors. og man.\tkl. 10.00–14.00", StringComparison.Ordinal)
+        );
+
+        again.Shows("Finnes fra før");
+        Assert.DoesNotContain(again.Page.QuerySelectorAll("button"), it =>
+            it.TextContent.StartsWith("Publiser", StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
+    public async Task loses_no_row_to_a_new_first_line_and_can_be_sent_twice()
+    {
+        const string TwoRows = "Navn;Når;Sted\nKafé;mandag 10-14;Hamar\nKor;tirsdag 18-20;Hamar";
+        var centre = await gateway.Centre();
+        using var writer = await Read(centre, TwoRows);
+        await writer.Press("Les på nytt", ("liste", $"\n{TwoRows}"));
+        var preview = writer.Page;
+
+        await writer.Press("Publiser 2 tilbud");
+        writer.Page = preview;
+        await writer.Press("Publiser 2 tilbud");
+
+        writer.Shows("Tilbudene er lagret allerede.");
+        Assert.Equal(["Kafé", "Kor"], await Titles(centre));
+    }
+
+    [Fact]
+    public async Task reads_a_file_of_excel_and_leaves_rows_out()
+    {
+        var centre = await gateway.Centre();
+        using var writer = await Visitor.For(gateway, centre);
+        await writer.Open($"/desk/{centre}/tilbud/liste");
+        await writer.Press(
+            "Les listen",
+            (
+                "fil",
+                CodePagesEncodingProvider
+                    .Instance.GetEncoding(1252)!
+                    .GetBytes(
+                        "Navn;Dag;Tid;Sted\r\nÅpen kafé;mandag;10-14;Hamar\r\nGammel gruppe;tirsdag;10-14;Hamar\r\n"
+                    )
+            )
+        );
+
+        await writer.Press("Publiser 2 tilbud", ("uten", "3"));
+
+        Assert.Equal(["Åpen kafé"], await Titles(centre));
+    }
+
+    [Fact]
+    public async Task asks_about_personal_data_and_keeps_the_corrections()
+    {
+        var centre = await gateway.Centre();
+        using var writer = await Read(centre, "Navn\tNår\tSted\tKontakt\nKafé\tmandag 10-14\tHamar\tKari, 912 34 567");
+
+        await writer.Press("Publiser 1 tilbud", ("navn-2", "Kveldskafé"));
+        Assert.Empty(await Titles(centre));
+        await writer.Press("Rett teksten");
+        Assert.Equal("Kveldskafé", writer.Page.QuerySelector("[name='navn-2']")?.GetAttribute("value"));
+        await writer.Press("Publiser 1 tilbud");
+        await writer.Press("Dette kan stå, publiser");
+
+        Assert.Equal(["Kveldskafé"], await Titles(centre));
+    }
+
+    [Fact]
+    public async Task shows_every_fact_and_what_is_left_out()
+    {
+        using var writer = await Read(
+            await gateway.Centre(),
+            """
+            Navn;Når;Kommune;Pris;For hvem;Status
+            Natt;fredag 22-02 fra 8.1.2100 til 26.3.2100;Elverum;1.200;pårørende
+            ~~Kor~~;tirsdag 18-20;Elverum
+            Tur;onsdag 12-14;Elverum;;;Avlyst
+            """
+        );
+
+        string[] shown =
+        [
+            "Hver fredag 22–2 neste dag",
+            "Fra fredag 8. januar 2100 til og med fredag 26. mars 2100",
+            "Adressen får folk når de tar kontakt",
+            "1 200 kr",
+            "Pårørende",
+            "Overstrøket tekst blir ikke tatt med. Den står i rad 3.",
+            "Rad 4 · Blir ikke tatt med",
+            "Publiser 1 tilbud",
+        ];
+        Assert.All(shown, it => writer.Shows(it));
+    }
+
+    [Fact]
+    public async Task asks_which_place_of_a_name_and_keeps_its_county()
+    {
+        var centre = await gateway.Centre();
+        using var writer = await Read(centre, "Navn;Når;Kommune\nKafé;tirsdag 11-13;Våler");
+        writer.Shows("«Våler, Innlandet»");
+
+        await writer.Press("Les på nytt", ("by-2", "våler, innlandet"));
+        await writer.Press("Publiser 1 tilbud");
+
+        var stored = (await gateway.Public.Get($"/v1/offerings?centre={centre}")).Json.GetProperty("items")[0];
+        Assert.Equal("Våler, Innlandet", stored.GetProperty("town").GetString());
+    }
+
+    [Theory]
+    [
+        InlineData("liste", "Navn;Når;Sted\nKor;mandag 18-20;Hamar"),
+        InlineData("nar-4", "mandag i partallsuker 10-14 fra 1.6.2100")
+    ]
+    public async Task shows_a_new_text_or_a_new_assumption_before_it_publishes(string field, string value)
+    {
+        var centre = await gateway.Centre();
+        using var writer = await Read(centre, List);
+
+        await writer.Press("Publiser 1 tilbud", (field, value));
+        Assert.Empty(await Titles(centre));
+        await writer.Press("Publiser 1 tilbud");
+
+        Assert.Single(await Titles(centre));
+    }
+
+    [Theory]
+    [InlineData("", "Velg en fil, eller lim inn en tabell.")]
+    [InlineData("Kafé\tmandag", "Vi fant ikke overskriftene.")]
+    public async Task says_what_is_missing(string list, string said)
+    {
+        using var writer = await Read(await gateway.Centre(), list);
+
+        writer.Shows(said);
+        Assert.Equal(list, writer.Page.QuerySelector("textarea")!.TextContent.Trim());
+    }
+
+    private async Task<Visitor> Read(string centre, string list)
+    {
+        var writer = await Visitor.For(gateway, centre);
+        await writer.Open($"/desk/{centre}/tilbud/liste");
+        await writer.Press("Les listen", ("liste", list));
+        return writer;
+    }
+
+    private async Task<string[]> Titles(string centre) =>
+        [
+            .. (await gateway.Public.Get($"/v1/offerings?centre={centre}"))
+                .Json.GetProperty("items")
+                .EnumerateArray()
+                .Select(it => it.GetProperty("texts")[0].GetProperty("title").GetString()!)
+                .Order(StringComparer.Ordinal),
+        ];
+}

@@ -1,0 +1,412 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.UnsavedTexts.Desk;
+
+namespace NetworkBackend.Tests.Consultations.Desk;
+
+/// <summary>Centres carry a response with a plan, as programs and earlier releases begin it, to its file.</summary>
+[Collection("desk")]
+public class AnsweringAHearing(RunningGateway gateway)
+{
+    private async Task<(Visitor Lead, Visitor Other, string Path)> Begun(params string[] partners)
+    {
+        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
+        var lead = await Visitor.For(gateway, centre, "leader");
+        await lead.Open($"/desk/{centre}/svar/ny");
+        await lead.Press(
+            "Lagre",
+            ("tittel", gateway.Name("Ny lov")),
+            ("fra", "Departementet"),
+            ("frist", "2099-03-01"),
+            ("sporsmal", "Hva mener dere?")
+        );
+        var path = lead.Path[$"/desk/{centre}".Length..];
+        await PlannedText.Begin(gateway, lead, [other, .. partners]);
+        lead.Shows("Teksten skrives");
+        var colleague = await Visitor.For(gateway, other, "leader");
+        await colleague.Open($"/desk/{other}{path}");
+        return (lead, colleague, path);
+    }
+
+    [Fact]
+    public async Task names_a_quorum_that_may_be_missed_as_an_agreement()
+    {
+        var (lead, other, _) = await Begun();
+        using var disposed = lead;
+        using var alsoDisposed = other;
+
+        other.Shows("Dere har avtalt minst 2 signaturer.");
+        other.ShowsNo("Minst 2 må signere");
+    }
+
+    [Fact]
+    public async Task keeps_a_suggestion_that_comes_when_the_others_sign()
+    {
+        var (lead, other, path) = await Begun();
+        using var disposed = lead;
+        using var alsoDisposed = other;
+        await lead.Follow("Hva mener dere?");
+        await lead.Press("Lagre", ("tittel-del", "Kort sagt"), ("tekst-del", "Vi vil ha mindre tvang."));
+        await other.Follow("Hva mener dere?");
+        await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
+        await lead.Press("Lås teksten");
+        await lead.Press("Be sentrene signere");
+        await lead.Follow("Vis som brev, for utskrift eller PDF");
+        Assert.Equal(
+            $"/desk/{lead.CurrentOrganisation}{path}",
+            lead.Page.QuerySelector(".back a")!.GetAttribute("href")
+        );
+
+        await other.Press("Foreslå endring", ("tekst-del", "Vi vil ha **ingen** tvang."));
+
+        other.Shows("Teksten tar ikke imot forslag og kommentarer nå.");
+        Assert.Equal("Vi vil ha **ingen** tvang.", other.Page.QuerySelector("textarea[readonly]")!.TextContent.Trim());
+    }
+
+    [Fact]
+    public async Task warns_of_a_comment_that_signing_would_leave_unanswered()
+    {
+        var (lead, other, path) = await Begun();
+        using var disposed = lead;
+        using var alsoDisposed = other;
+        await lead.Follow("Hva mener dere?");
+        await lead.Press("Lagre", ("tittel-del", "Kort sagt"), ("tekst-del", "Vi vil ha mindre tvang."));
+        await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
+        await lead.Press("Lås teksten");
+        lead.ShowsNo("Noen venter på svar");
+
+        await other.Press("Send kommentar", ("kommentar", "Hva med kommunene?"));
+
+        await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
+        lead.Shows("Noen venter på svar i «Kort sagt».");
+    }
+
+    [Fact]
+    public async Task ends_with_a_file_that_all_have_signed()
+    {
+        var (lead, other, path) = await Begun();
+        using var disposed = lead;
+        using var alsoDisposed = other;
+        await lead.Follow("Hva mener dere?");
+        await lead.Press(
+            "Lagre",
+            ("tittel-del", "Kort sagt"),
+            ("tekst-del", "Vi vil ha mindre tvang. Ring 912 34 567.")
+        );
+        await other.Follow("Hva mener dere?");
+        await other.Press("Foreslå endring", ("tekst-del", "Vi vil ha **ingen** tvang. Ring 912 34 567."));
+        other.Shows("Forslaget er sendt");
+        await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
+        Assert.Equal("mindre", lead.Page.QuerySelector(".runs del")!.TextContent.Trim());
+        Assert.Equal("ingen", lead.Page.QuerySelector(".runs ins")!.TextContent.Trim());
+        await lead.Press("Godta");
+        lead.Shows("ingen tvang");
+
+        await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
+        await lead.Press("Dette kan stå");
+        await lead.Press("Lås teksten");
+        await lead.Press("Be sentrene signere");
+        await other.Open($"/desk/{other.CurrentOrganisation}");
+        other.Shows("Les høringssvaret og svar");
+        foreach (var leader in new[] { lead, other })
+        {
+            await leader.Open($"/desk/{leader.CurrentOrganisation}{path}/signer");
+            await leader.Press("Gi svar", ("svar", "Sign"));
+        }
+
+        await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
+        await lead.Press("Lag det ferdige svaret", ("kanal", "E-post"));
+
+        Assert.Contains("Svaret er ferdig. Send det", await Waiting(lead), StringComparison.Ordinal);
+        await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
+        await lead.Press("Vi har sendt svaret");
+        lead.Shows("Svaret er ferdig og offentlig.");
+        await lead.Press("Lagre", ("kvittering", "Takk"), ("adresse", ""));
+        Assert.Equal("Takk", lead.Page.QuerySelector("[name=kvittering]")!.GetAttribute("value"));
+        Assert.DoesNotContain("Send det", await Waiting(lead), StringComparison.Ordinal);
+        await other.Open($"/desk/{other.CurrentOrganisation}{path}");
+        other.Shows("har sendt det til dem som spurte.");
+        await other.Follow("Vis som brev, for utskrift eller PDF");
+        Assert.Contains("ingen tvang", other.Page.Body!.TextContent, StringComparison.Ordinal);
+        await lead.Open(path.Replace("/svar/", "/horingssvar/", StringComparison.Ordinal));
+        Assert.Equal(2, lead.Page.QuerySelectorAll(".signatures li").Length);
+        Assert.StartsWith(
+            "Kort sagt Vi vil ha ingen tvang",
+            string.Join(
+                ' ',
+                lead.Page.QuerySelector(".text section")!
+                    .TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
+            ),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task is_carried_by_two_centres_and_a_partner_who_are_told_what_waits()
+    {
+        var organisation = gateway.Name("kommune");
+        Assert.Equal(
+            201,
+            (
+                await gateway.Operator.Put(
+                    $"/v1/members/{organisation}",
+                    new { kind = "municipality", name = "Lillevik kommune" },
+                    ("If-None-Match", "*")
+                )
+            ).Status
+        );
+        var (lead, other, path) = await Begun(organisation);
+        using var disposed = lead;
+        using var alsoDisposed = other;
+        using var partner = await Visitor.For(gateway, organisation, "leader");
+        Assert.Contains("Skriv deres del av høringssvaret", await Waiting(partner), StringComparison.Ordinal);
+        partner.ShowsNo("Skriv en sak");
+        await lead.Follow("Hva mener dere?");
+        await lead.Press("Lagre", ("tekst-del", "Vi vil ha mindre tvang."));
+        Assert.DoesNotContain("Skriv deres del", await Waiting(partner), StringComparison.Ordinal);
+
+        await partner.Open($"/desk/{organisation}{path}");
+        await partner.Press("Send kommentar", ("kommentar", "Hva med kommunene?"));
+        Assert.Contains("Svar på forslag og kommentarer", await Waiting(lead), StringComparison.Ordinal);
+        Assert.DoesNotContain("Svar på forslag", await Waiting(other), StringComparison.Ordinal);
+        await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
+        await lead.Press("Svar", ("kommentar", "Skriv gjerne om dem."));
+        Assert.DoesNotContain("Svar på forslag", await Waiting(lead), StringComparison.Ordinal);
+        Assert.Contains("Svar på forslag", await Waiting(partner), StringComparison.Ordinal);
+        await partner.Open($"/desk/{organisation}{path}");
+        await partner.Press("Ferdig snakket");
+        Assert.DoesNotContain("Svar på forslag", await Waiting(partner), StringComparison.Ordinal);
+
+        await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
+        await lead.Press("Lås teksten");
+        Assert.Contains("Be de andre om svar", await Waiting(lead), StringComparison.Ordinal);
+        await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
+        await lead.Press("Be sentrene signere");
+        foreach (var leader in new[] { lead, other, partner })
+        {
+            Assert.Contains("Les høringssvaret og svar", await Waiting(leader), StringComparison.Ordinal);
+            await leader.Open($"/desk/{leader.CurrentOrganisation}{path}/signer");
+            await leader.Press("Gi svar", ("svar", "Sign"));
+        }
+
+        Assert.Contains("Lag det ferdige svaret", await Waiting(lead), StringComparison.Ordinal);
+        await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
+        await lead.Press("Lag det ferdige svaret", ("kanal", "E-post"));
+        await lead.Press("Vi har sendt svaret");
+        await lead.Open(path.Replace("/svar/", "/horingssvar/", StringComparison.Ordinal));
+        Assert.Equal(3, lead.Page.QuerySelectorAll(".signatures li").Length);
+        Assert.Contains(
+            "Lillevik kommune",
+            lead.Page.QuerySelector(".signatures")!.TextContent,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task is_written_by_those_whom_the_lead_chooses()
+    {
+        var (lead, other, path) = await Begun();
+        using var disposed = lead;
+        using var alsoDisposed = other;
+        await lead.Follow("Hva mener dere?");
+        await lead.Press("Lagre", ("tekst-del", "Vi sier ja."), ("skriver", null));
+
+        await other.Open($"/desk/{other.CurrentOrganisation}{path}/del/1");
+        Assert.Null(other.Page.QuerySelector("[name=tittel-del]"));
+        await lead.Press("Lagre", ("skriver", other.CurrentOrganisation));
+        await other.Open($"/desk/{other.CurrentOrganisation}{path}/del/1");
+        await other.Press("Lagre", ("tekst-del", "Vi sier ja, og takk."));
+
+        other.Shows("og takk");
+
+        // A script for release 0.4 says whether it chooses the writers.
+        await lead.Open(lead.Address);
+        foreach (var chooses in new[] { null, "valgt" })
+        {
+            var version = Typist.ValueOf(lead, "fra-versjon");
+            await SendingFormsOfAnEarlierRelease.Post(
+                lead,
+                [("fra-versjon", version), ("tekst-del", "Ja."), ("skribenter", chooses)]
+            );
+            Assert.Equal(
+                (200, chooses is null),
+                (lead.Status, lead.Page.QuerySelector("[name=skriver][checked]") is not null)
+            );
+        }
+    }
+
+    [Fact]
+    public async Task shows_what_stands_against_each_other_where_two_wrote_the_same_words()
+    {
+        var (lead, other, _) = await Begun();
+        using var disposed = lead;
+        using var alsoDisposed = other;
+        await lead.Follow("Hva mener dere?");
+        await lead.Press("Lagre", ("tekst-del", "Første avsnitt.\n\nVi sier ja."));
+        await other.Follow("Hva mener dere?");
+
+        await lead.Press("Lagre", ("tekst-del", "Første avsnitt.\n\nVi sier kanskje."));
+        await other.Press("Lagre", ("tekst-del", "Første avsnitt.\n\nVi sier nei."));
+
+        other.Shows($"{lead.CurrentOrganisation} lagret her mens du skrev");
+        Assert.Contains("kanskje", other.Page.QuerySelector(".theirs")!.TextContent, StringComparison.Ordinal);
+        await other.Press(
+            "Lagre",
+            ("velg-tekst-del", other.Page.QuerySelector("[name=velg-tekst-del][value^=deres]")!.GetAttribute("value"))
+        );
+        Assert.Equal(
+            "Første avsnitt.\n\nVi sier kanskje.",
+            other.Page.QuerySelector("[name=tekst-del]")!.TextContent.Trim()
+        );
+    }
+
+    [Fact]
+    public async Task keeps_both_texts_and_titles_where_two_began_the_same_section()
+    {
+        var (lead, other, _) = await Begun();
+        using var disposed = lead;
+        using var alsoDisposed = other;
+        await lead.Follow("Ny del");
+        other.ShowsNo("Ny del"); // only the lead can save one
+        using var colleague = await Visitor.For(gateway, lead.CurrentOrganisation);
+        await colleague.Open(lead.Address);
+
+        await lead.Press("Lagre", ("tittel-del", "Innledning"), ("tekst-del", "Vi er fem sentre."));
+        await colleague.Press("Lagre", ("tittel-del", "Til slutt"), ("tekst-del", "Takk for høringen."));
+
+        var text = colleague.Page.QuerySelector("[name=tekst-del]")!.TextContent;
+        Assert.Contains("Takk for høringen.", text, StringComparison.Ordinal);
+        Assert.Contains("Vi er fem sentre.", text, StringComparison.Ordinal);
+        await colleague.Press("Lagre", ("tekst-del", "Vi er fem sentre. Takk for høringen."));
+        Assert.Equal("Til slutt", colleague.Page.QuerySelector("h1")!.TextContent);
+    }
+
+    [Fact]
+    public async Task joins_a_changed_title_and_a_changed_text()
+    {
+        var (lead, other, _) = await Begun();
+        using var disposed = lead;
+        using var alsoDisposed = other;
+        await lead.Follow("Hva mener dere?");
+        await lead.Press("Lagre", ("tekst-del", "Første.\n\nAndre."));
+        await other.Follow("Hva mener dere?");
+
+        await lead.Press("Lagre", ("tittel-del", "Hva vi mener"));
+        await other.Press("Lagre", ("tekst-del", "Første.\n\nAndre, og tredje."));
+
+        Assert.Equal("Hva vi mener", other.Page.QuerySelector("h1")!.TextContent);
+        Assert.Equal("Første.\n\nAndre, og tredje.", other.Page.QuerySelector("[name=tekst-del]")!.TextContent.Trim());
+    }
+
+    [Fact]
+    public async Task is_about_a_hearing_that_can_be_corrected_by_two()
+    {
+        var centre = await gateway.Centre();
+        using var one = await Visitor.For(gateway, centre);
+        using var other = await Visitor.For(gateway, centre);
+        await one.Open($"/desk/{centre}/svar/ny");
+        await one.Press(
+            "Lagre",
+            ("tittel", "Ny lov"),
+            ("fra", "Departementet"),
+            ("frist", "2099-03-01"),
+            ("saksnummer", "26/1")
+        );
+        await one.Follow("Rett høringen");
+        await other.Open(one.Address);
+        await one.Press("Lagre", ("saksnummer", ""));
+        await other.Press("Lagre", ("tittel", "Endringer i loven"));
+        Assert.Equal("Endringer i loven", other.Page.QuerySelector("h1")!.TextContent);
+        await other.Follow("Rett høringen");
+        Assert.Equal("", other.Page.QuerySelector("[name=saksnummer]")!.GetAttribute("value") ?? "");
+    }
+
+    [Fact]
+    public async Task ends_with_a_letter_that_says_who_sent_it()
+    {
+        var (lead, other, path) = await Begun();
+        using var disposed = lead;
+        using var alsoDisposed = other;
+        var there = $"/desk/{lead.CurrentOrganisation}{path}";
+        foreach (
+            var (title, text) in new[]
+            {
+                ("Innledning", "Vi er to sentre."),
+                ("Uten innhold", ""),
+                ("Feil", "Dette skal bort."),
+            }
+        )
+        {
+            await lead.Open(there);
+            await lead.Follow("Ny del");
+            await lead.Press("Lagre", ("tittel-del", title), ("tekst-del", text));
+        }
+
+        await lead.Open($"{there}/del/1");
+        await lead.Press("Lagre", ("tekst-del", "Vi sier ja."));
+        await lead.Open(there);
+        await lead.Press("Opp"); // the first button is that of the second section
+        await lead.Press("Slett", ("del", "4"));
+        lead.Shows("Hent tilbake");
+        lead.Shows("kommer ikke med: «Uten innhold»");
+
+        await lead.Press("Lagre", ("lases", "2099-02-28"));
+        Assert.Contains("Datoene må komme i rekkefølge", lead.Page.Body!.TextContent, StringComparison.Ordinal);
+        await lead.Press("Lagre", ("lases", "2099-02-15"));
+        lead.Shows("15. februar 2099");
+
+        await lead.Press("Lås teksten");
+        await lead.Press("Be sentrene signere");
+        foreach (var leader in new[] { lead, other })
+        {
+            await leader.Open($"/desk/{leader.CurrentOrganisation}{path}/signer");
+            await leader.Press("Gi svar", ("svar", "Sign"));
+        }
+
+        await lead.Open(there);
+        await lead.Press(
+            "Lag det ferdige svaret",
+            ("kanal", "E-post"),
+            ("kontakt", "Ola Nordmann"),
+            ("telefon", "73 00 00 00")
+        );
+        await lead.Open($"{there}/brev");
+
+        Assert.StartsWith("Høringssvar: ", lead.Page.QuerySelector("h1")!.TextContent, StringComparison.Ordinal);
+        Assert.Equal(
+            ["1. Innledning", "2. Hva mener dere?"],
+            lead.Page.QuerySelectorAll("main h2").Take(2).Select(it => it.TextContent)
+        );
+        Assert.Contains(
+            "KontaktpersonOla NordmannTelefon73 00 00 00",
+            lead.Page.QuerySelector("header")!.TextContent,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task lets_a_centre_disagree_in_its_own_words()
+    {
+        var (lead, other, path) = await Begun();
+        using var disposed = lead;
+        using var alsoDisposed = other;
+        await lead.Follow("Hva mener dere?");
+        await lead.Press("Lagre", ("tekst-del", "Ja."));
+        await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
+        await lead.Press("Lås teksten");
+        await lead.Press("Be sentrene signere");
+        await other.Open($"/desk/{other.CurrentOrganisation}{path}/signer");
+        await other.Press("Gi svar", ("svar", "Dissent"));
+        other.Shows($"{other.CurrentOrganisation}: Avstår");
+
+        await other.Press("Gi svar", ("svar", "Dissent"), ("ord", "Vi mener nei."));
+
+        other.Shows("Uenig, med egne ord");
+    }
+
+    private static async Task<string> Waiting(Visitor visitor)
+    {
+        await visitor.Open($"/desk/{visitor.CurrentOrganisation}");
+        return visitor.Text;
+    }
+}

@@ -1,0 +1,66 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Consultations.Desk;
+
+[Collection("desk")]
+public sealed class GivingADeadlineItsHour(RunningGateway gateway)
+{
+    [Fact]
+    public async Task the_hour_is_shown_everywhere_until_it_is_cleared()
+    {
+        var centre = await gateway.Centre();
+        using var lead = await Visitor.For(gateway, centre, "leader");
+        await lead.Open($"/desk/{centre}/svar/ny");
+        await lead.Press(
+            "Lagre",
+            ("tittel", "Budsjettet"),
+            ("fra", "Stortinget"),
+            ("frist", "2099-03-02"),
+            ("frist-kl", "08:30")
+        );
+        var form = lead.Page.QuerySelector("a[href$='/rett']")!.GetAttribute("href")!;
+        await lead.Press("Be om svar", ("tekst-del", "Øk tilskuddet."));
+        await lead.Open(form);
+        await lead.Press("Lagre", ("frist", "2099-03-03"));
+
+        string[] pages = [$"/desk/{centre}", $"/desk/{centre}/svar", $"/horingssvar/{form.Split('/')[^2]}"];
+        foreach (var page in pages)
+        {
+            await lead.Open(page);
+            lead.Shows("3. mars 2099 kl. 8.30");
+        }
+
+        var calendar = await gateway.Public.Http.GetStringAsync(
+            new Uri("/calendars/consultations.ics?from=2099-03-03&to=2099-03-03", UriKind.Relative)
+        );
+        Assert.Contains("Frist kl. 8.30: Budsjettet", calendar, StringComparison.Ordinal);
+
+        await lead.Open(form);
+        await lead.Press("Lagre", ("frist-kl", ""));
+        await lead.Open($"/desk/{centre}");
+        Assert.Matches("Innen 3. mars 2099(?! kl)", lead.Text);
+    }
+
+    [Theory]
+    [InlineData("2099-03-02", "12:00", "skriftlig notat: mandag 2. mars 2099 kl. 12")]
+    [InlineData("2099-03-02", "25:00", "la klokkeslettet stå tomt")]
+    [InlineData("", "12:00", "la klokkeslettet stå tomt")]
+    public async Task an_hour_for_notes_is_stored_or_refused(string day, string hour, string expected)
+    {
+        var centre = await gateway.Centre();
+        using var lead = await Visitor.For(gateway, centre, "leader");
+        await lead.Open($"/desk/{centre}/svar/ny-muntlig");
+
+        await lead.Press(
+            "Lagre",
+            ("tittel", "Budsjettet"),
+            ("fra", "Stortinget"),
+            ("tid", "2099-03-09T10:00"),
+            ("notatfrist", day),
+            ("notatfrist-kl", hour)
+        );
+
+        lead.Shows(expected);
+    }
+}

@@ -1,0 +1,192 @@
+using System.Globalization;
+using AngleSharp.Dom;
+using AngleSharp.Html.Dom;
+using NetworkBackend.Consultations;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Monitoring;
+
+namespace NetworkBackend.Tests.Consultations.Desk;
+
+/// <summary>No button on the pages of a joint text is refused. Each is pressed on a text of its own.</summary>
+[Collection("desk")]
+public class PressingEveryOfferedButton(RunningGateway gateway)
+{
+    private const string GoOn = "Dette kan stå, gå videre";
+    private const string OnlyStaffConfirm = "Bare en som er logget inn med sitt eget navn";
+
+    [Theory, InlineData(TextStage.Discussed), InlineData(TextStage.Asked)]
+    public async Task offers_an_operator_to_correct_personal_data_but_not_to_confirm_it(TextStage stage)
+    {
+        var lead = await gateway.Centre();
+        StagedJointText texts = new(gateway, new(lead), new(await gateway.Centre())) { LeadFinishes = true };
+        var address = $"/desk/{lead}/svar/{await texts.Create(stage)}";
+        using var staff = await SignedInOperator.At(gateway);
+
+        if (stage == TextStage.Asked)
+        {
+            await staff.Open($"{address}/del/1");
+            await staff.Press(ButtonsOf(staff)[0], [("tekst-del", "Ring 912 34 567.")]);
+        }
+        else
+        {
+            await staff.Open(address);
+            await staff.Press(ButtonsOf(staff).Single(it => it.Value == "signering"), []);
+        }
+
+        staff.Shows(OnlyStaffConfirm);
+        staff.ShowsNo(GoOn);
+        await ReturnToText(staff);
+        Assert.Contains("Ring 912 34 567.", staff.Page.QuerySelector("[name=tekst-del]")!.TextContent);
+    }
+
+    [Fact]
+    public async Task succeeds_while_the_file_is_fixed() =>
+        await PressAll(gateway, JointTextKind.Response, leadFinishes: true, isLate: false, [TextStage.FileFixed]);
+
+    internal static async Task PressAll(
+        RunningGateway gateway,
+        JointTextKind kind,
+        bool leadFinishes,
+        bool isLate,
+        TextStage[] stages
+    )
+    {
+        var lead = await gateway.Centre();
+        var party = await gateway.Centre();
+        var outsider = await gateway.Centre();
+        StagedJointText texts = new(gateway, new(lead), new(party))
+        {
+            Kind = kind,
+            LeadFinishes = leadFinishes,
+            IsLate = isLate,
+        };
+        (string Centre, string Role)[] roles =
+        [
+            (lead, "leader"),
+            (lead, "editor"),
+            (lead, "reader"),
+            (lead, "operator"),
+            (party, "leader"),
+            (party, "editor"),
+            (party, "reader"),
+            (outsider, "leader"),
+        ];
+        List<string> refused = [];
+        var pressed = 0;
+        foreach (var (centre, role) in roles)
+        {
+            using var staff = await (
+                role == "operator" ? SignedInOperator.At(gateway) : Visitor.For(gateway, centre, role)
+            );
+            foreach (var stage in stages)
+            {
+                foreach (var (page, index) in await Offered(staff, $"/desk/{centre}/svar/{await texts.Create(stage)}"))
+                {
+                    await staff.Open($"/desk/{centre}/svar/{await texts.Create(stage)}{page}");
+                    var button = ButtonsOf(staff)[index];
+                    await Press(staff, button, party, outsider);
+                    pressed++;
+                    if (!await IsAccepted(staff))
+                    {
+                        var message = staff.Page.QuerySelector("[role=alert]")?.TextContent;
+                        refused.Add(
+                            $"{stage}, {role} of {(centre == lead ? "the lead" : "another")}, {page} «{button.TextContent}»: {message}"
+                        );
+                    }
+                }
+            }
+        }
+
+        Assert.True(refused.Count == 0, string.Join('\n', refused));
+        Assert.True(pressed > 5 * stages.Length, $"Only {pressed} buttons were offered.");
+    }
+
+    /// <summary>The buttons on the text's page, and on the forms to which it links.</summary>
+    private static async Task<List<(string Page, int Index)>> Offered(Visitor staff, string address)
+    {
+        await staff.Open(address);
+        var links = staff.Page.QuerySelectorAll($"a[href^='{address}/del/'], a[href='{address}/rett']");
+        List<(string, int)> offered = [];
+        foreach (var page in links.Select(it => it.GetAttribute("href")![address.Length..]).Prepend("").Distinct())
+        {
+            await staff.Open(address + page);
+            offered.AddRange(ButtonsOf(staff).Select((_, index) => (page, index)));
+        }
+
+        return offered;
+    }
+
+    private static IHtmlButtonElement[] ButtonsOf(Visitor staff) =>
+        [
+            .. staff.Page.QuerySelectorAll<IHtmlButtonElement>(
+                "main form[method=post][action*='/svar/con-'] button:not([hidden]):not([aria-hidden]):not([type=button])"
+            ),
+        ];
+
+    private static async Task Press(Visitor staff, IHtmlButtonElement button, string party, string outsider)
+    {
+        var fields = button
+            .Form!.QuerySelectorAll("[name]:not([type=hidden])")
+            .DistinctBy(it => it.GetAttribute("name"));
+        var typed = fields.Select(it => (Name: it.GetAttribute("name")!, Value: (object?)ValueFor(it)));
+        await staff.Press(button, [.. typed.Where(it => it.Value is not null)]);
+
+        string? ValueFor(IElement field) =>
+            field.GetAttribute("name") switch
+            {
+                "grunn" or "kommentar" or "kontakt" or "tekst-del" or "tittel-del" => "Noe annet",
+                "svar" or "hva" => field.GetAttribute("value"),
+                "ny-part" => outsider,
+                "feil-part" => field.LastElementChild!.GetAttribute("value"),
+                "ny-leder" or "med" => party,
+                "lases" => Shifted(field, days: -1),
+                "frist" => Shifted(field, days: 1),
+                _ => null,
+            };
+    }
+
+    /// <summary>The question about personal data is no refusal, but its answer must be accepted.</summary>
+    private static async Task<bool> IsAccepted(Visitor staff)
+    {
+        if (staff.Text.Contains(GoOn, StringComparison.Ordinal))
+        {
+            await staff.Press(GoOn);
+        }
+        else if (staff.Text.Contains(OnlyStaffConfirm, StringComparison.Ordinal))
+        {
+            await ReturnToText(staff);
+        }
+
+        return staff.Status == 200;
+    }
+
+    private static async Task ReturnToText(Visitor staff)
+    {
+        if (staff.Page.QuerySelector("main .tasks a") is { } section)
+        {
+            await staff.Open(section.GetAttribute("href")!);
+        }
+        else
+        {
+            await staff.Press("Rett teksten");
+        }
+    }
+
+    private static string Shifted(IElement date, int days) =>
+        DateOnly
+            .Parse(date.GetAttribute("value")!, CultureInfo.InvariantCulture)
+            .AddDays(days)
+            .ToString("O", CultureInfo.InvariantCulture);
+}
+
+[Trait("Size", "long")]
+public class PressingTheButtonsOfEveryStage(AgeingSessions gateway) : IClassFixture<AgeingSessions>
+{
+    [Theory]
+    [InlineData(JointTextKind.Response, false, false), InlineData(JointTextKind.Response, false, true)]
+    [InlineData(JointTextKind.Response, true, false), InlineData(JointTextKind.OralHearing, true, true)]
+    [InlineData(JointTextKind.OpEd, true, true)]
+    public Task succeeds_in_every_role(JointTextKind kind, bool leadFinishes, bool isLate) =>
+        PressingEveryOfferedButton.PressAll(gateway, kind, leadFinishes, isLate, Enum.GetValues<TextStage>());
+}

@@ -1,0 +1,23 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Consultations.Desk;
+
+[Collection("desk")]
+public class SeeingWhoElseWrites(RunningGateway gateway)
+{
+    [Theory, InlineData(1, false), InlineData(2, true)]
+    public async Task warns_only_of_a_party_that_can_write_the_section(int section, bool partyCanWrite)
+    {
+        var lead = await gateway.Centre();
+        var party = await gateway.Centre();
+        var text = await new StagedJointText(gateway, new(lead), new(party)).Create(TextStage.Empty);
+        using var editorOfLead = await Visitor.For(gateway, lead, "editor");
+        using var editorOfParty = await Visitor.For(gateway, party, "editor");
+
+        await editorOfParty.Open($"/desk/{party}/svar/{text}/del/{section}");
+        await editorOfLead.Open($"/desk/{lead}/svar/{text}/del/{section}");
+
+        Assert.Equal(partyCanWrite, editorOfLead.Text.Contains("åpnet denne delen nettopp", StringComparison.Ordinal));
+    }
+}

@@ -1,0 +1,197 @@
+using System.Text;
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Consultations;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Restores;
+using NetworkBackend.Tests.Storage;
+
+namespace NetworkBackend.Tests.Consultations.Desk;
+
+[Collection("desk")]
+public class SendingAFinishedText(RunningGateway gateway)
+{
+    private const string Finish = "Lag det ferdige svaret";
+    private const string Sent = "Vi har sendt svaret";
+
+    [Theory, InlineData(JointTextKind.Response, Finish, Sent)]
+    [InlineData(JointTextKind.OralHearing, "Lag det ferdige notatet", "Vi har sendt notatet")]
+    public async Task the_downloaded_file_is_public_only_after_the_confirmation(
+        JointTextKind kind,
+        string finish,
+        string sent
+    )
+    {
+        var text = await Staged.On(gateway, TextStage.WithSignature, kind);
+        using var lead = await text.Open(text.Lead);
+        using var party = await text.Open(text.Party);
+        await lead.Press(finish);
+        var file = (await gateway.Operator.Get($"{text.Api}/response/export.docx")).Body;
+        string[] addresses =
+        [
+            $"{text.Api}/submission",
+            $"{text.Api}/submission/file",
+            $"{text.Api}/response/export.html",
+            $"/v1/submissions/{await text.FixedFile()}",
+            $"/v1/updates/{SubmissionAnnouncement.IdFor(text.Id)}",
+        ];
+        Assert.All(await Task.WhenAll(addresses.Select(it => gateway.Public.Get(it))), it => it.IsStatus(404));
+        await party.Press("Gi svar", ("svar", "Dissent"), ("ord", "For kort."));
+        Assert.Matches($"(?s)Be {text.Lead} åpne teksten igjen.*For kort.*{text.Party}: har ikke svart", party.Text);
+        await party.Open($"/horingssvar/{text.Id}");
+        party.ShowsNo("Vi støtter");
+
+        await lead.Press(sent);
+
+        await Tests.Waiting.Until(async () => (await gateway.Public.Get(addresses[^1])).Status == 200);
+        Assert.All(await Task.WhenAll(addresses.Select(it => gateway.Public.Get(it))), it => it.IsStatus(200));
+        Assert.Equal(file, (await gateway.Public.Get($"{text.Api}/submission/file")).Body);
+    }
+
+    [Fact]
+    public async Task the_lead_is_warned_if_the_hearing_moves_after_the_file_was_made()
+    {
+        const string Warning = "fila kan ha den gamle tiden";
+        var text = await Staged.On(gateway, TextStage.FileFixed, JointTextKind.OralHearing);
+        using var lead = await text.Open(text.Lead);
+        lead.ShowsNo(Warning);
+        var deadline = (await gateway.Operator.Get(text.Api)).Json.GetProperty("deadline").GetDateTimeOffset();
+
+        (await gateway.Operator.Patch(text.Api, new { heldAt = deadline.AddDays(17) }, IfMatch.Any)).IsStatus(200);
+
+        await lead.Open($"/desk/{text.Lead}/svar/{text.Id}");
+        lead.Shows(Warning);
+    }
+
+    [Fact]
+    public async Task a_colleague_cannot_confirm_a_file_that_was_replaced()
+    {
+        var text = await Staged.On(gateway, TextStage.FileFixed);
+        using var lead = await text.Open(text.Lead);
+        using var colleague = await text.Open(text.Lead);
+        await lead.Press("Åpne teksten igjen");
+        await lead.Press(Finish, ("kontakt", "Åsmund Li"));
+
+        await colleague.Press(Sent);
+
+        colleague.Shows("den fila gjelder ikke lenger");
+        (await gateway.Public.Get($"{text.Api}/submission")).IsStatus(404);
+    }
+
+    [Theory]
+    [InlineData("reopen", null, null), InlineData("abandon", null, null)]
+    [InlineData("redactions", "comment", 1), InlineData("redactions", "file", null)]
+    public async Task a_discarded_file_is_deleted_with_its_contact_person(string step, string? part, int? number)
+    {
+        var text = await Staged.On(gateway, TextStage.FileFixed);
+        Assert.Equal(2, await text.StoredFilesAndContacts());
+        object body = part is null
+            ? new { reason = "Feil" }
+            : new
+            {
+                reason = "Feil",
+                part,
+                number,
+            };
+
+        var response = (await gateway.Operator.Post($"{text.Api}/response/{step}", body)).IsStatus(200);
+
+        Assert.Equal(step == "abandon" ? "abandoned" : "signing", response.Text("state"));
+        Assert.Null(await text.FixedFile());
+        Assert.Equal(0, await text.StoredFilesAndContacts());
+        (await gateway.Operator.Patch($"{text.Api}/submission", new { sent = true }, IfMatch.Any)).IsStatus(404);
+    }
+
+    [Theory, OnDatabases, Trait("Size", "long")]
+    public async Task a_restore_keeps_only_the_undiscarded_file_which_is_confirmed_months_later(DatabaseKind kind)
+    {
+        await using var server = await RestartedServer.Start(kind);
+        var discarded = await Staged.On(server.Gateway, TextStage.FileFixed);
+        var kept = await Staged.On(server.Gateway, TextStage.FileFixed);
+        var letter = await server.Text($"{kept.Api}/response/export.md");
+        await server.BackUp();
+        await server.Do("POST", $"{discarded.Api}/response/reopen", new { reason = "Feil tall" });
+
+        await server.Restore(later: TimeSpan.FromDays(90));
+
+        discarded = discarded with { Gateway = server.Gateway };
+        Assert.Null(await discarded.FixedFile());
+        Assert.Equal(0, await discarded.StoredFilesAndContacts());
+        Assert.Contains(
+            "response.sending",
+            await server.Text($"/v1/centres/{kept.Lead}/waiting"),
+            StringComparison.Ordinal
+        );
+        var sent = await server.Do("PATCH", $"{kept.Api}/submission", new { sent = true, receipt = "Takk" });
+        Assert.StartsWith(RestartedServer.Day(90), sent.Text("at"), StringComparison.Ordinal);
+        Assert.Equal(letter, await server.Text($"{kept.Api}/response/export.md"));
+        var announcement = $"/v1/updates/{sent.Text("update")}";
+        await Tests.Waiting.Until(async () => (await server.Gateway.Public.Get(announcement)).Status == 200);
+        Assert.DoesNotContain(RestartedServer.Day(0), await server.Text(announcement), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task a_program_confirms_with_a_receipt_and_ends_the_task()
+    {
+        var text = await Staged.On(gateway, TextStage.FileFixed);
+        var program = await gateway.KeyFor(text.Lead, "editor");
+        var file = await text.FixedFile();
+        (await program.Post($"{text.Api}/response/submit", new { channel = "Post" })).IsProblem(
+            409,
+            "response.file_fixed"
+        );
+        Assert.Contains("response.sending", await Tasks(), StringComparison.Ordinal);
+
+        var sent = await program.Patch($"{text.Api}/submission", new { sent = true, receipt = "Takk" }, IfMatch.Any);
+
+        Assert.Equal((file, "Takk"), (sent.IsStatus(200).Text("sha256"), sent.Text("receipt")));
+        Assert.DoesNotContain("response.sending", await Tasks(), StringComparison.Ordinal);
+
+        async Task<string> Tasks() =>
+            Encoding.UTF8.GetString((await program.Get($"/v1/centres/{text.Lead}/waiting")).Body);
+    }
+
+    private sealed record Staged(RunningGateway Gateway, ConsultationId Id, string Lead, string Party)
+    {
+        public string Api => $"/v1/consultations/{Id}";
+
+        public static async Task<Staged> On(
+            RunningGateway gateway,
+            TextStage stage,
+            JointTextKind kind = JointTextKind.Response
+        )
+        {
+            var lead = await gateway.Centre();
+            var party = await gateway.Centre();
+            StagedJointText texts = new(gateway, new(lead), new(party)) { Kind = kind, LeadFinishes = true };
+            return new(gateway, await texts.Create(stage), lead, party);
+        }
+
+        public async Task<Visitor> Open(string centre)
+        {
+            var leader = await Visitor.For(Gateway, centre, "leader");
+            await leader.Open($"/desk/{centre}/svar/{Id}");
+            return leader;
+        }
+
+        public async Task<string?> FixedFile() =>
+            (await Gateway.Operator.Get($"{Api}/response")).Json.TryGetProperty("fixedFile", out var hash)
+                ? hash.GetString()
+                : null;
+
+        /// <summary>A Word file begins with "UEsD" in Base64.</summary>
+        public async Task<int> StoredFilesAndContacts()
+        {
+            var stream = $"consultation/h:{Id}";
+            var found = await Gateway
+                .Services.GetRequiredService<IReadModel>()
+                .Query(
+                    $"SELECT hash FROM content WHERE stream = {stream} AND (body LIKE 'UEsD%' OR body LIKE '%Gunnvor%')",
+                    row => row.Text("hash"),
+                    CancellationToken.None
+                );
+            return found.Length;
+        }
+    }
+}

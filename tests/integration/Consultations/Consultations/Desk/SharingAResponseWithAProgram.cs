@@ -1,0 +1,83 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Consultations.Desk;
+
+/// <summary>Staff and a program take turns with one response, under the same rules.</summary>
+[Collection("desk")]
+public class SharingAResponseWithAProgram(RunningGateway gateway)
+{
+    [Fact]
+    public async Task waits_for_the_review_and_loses_nothing_to_an_incomplete_form()
+    {
+        await gateway.Centre(); // The form asks about parties only if another centre exists.
+        var centre = await gateway.Centre();
+        var program = await gateway.KeyFor(centre, "editor");
+        using var lead = await Visitor.For(gateway, centre, "leader");
+        await lead.Open($"/desk/{centre}/svar/ny");
+        await lead.Press(
+            "Lagre",
+            ("tittel", gateway.Name("Ny lov")),
+            ("fra", "Departementet"),
+            ("frist", "2099-03-01")
+        );
+        await lead.Press("Skriv sammen først", ("med", null));
+        var page = lead.Path;
+        var api = $"/v1/consultations/{page.Split('/')[^1]}";
+
+        // One more finding than a question shows.
+        await lead.Open($"{page}/del/1");
+        await lead.Press(
+            "Lagre",
+            ("tekst-del", string.Join("\n\n", Enumerable.Range(0, 101).Select(it => $"kari{it}@example.org")))
+        );
+        await lead.Press("Slett for godt", ("hva", "ukjent"));
+        Assert.Equal(422, lead.Status);
+
+        (await program.Post($"{api}/response/freeze?requireReview=true", null)).IsProblem(
+            409,
+            "response.findings_open"
+        );
+        (await program.Post($"{api}/response/freeze", null)).IsStatus(200);
+        (await program.Post($"{api}/response/signing?requireReview=true", null)).IsProblem(
+            409,
+            "response.findings_open"
+        );
+        await lead.Open(page);
+        await lead.Press("Be om svar");
+        await lead.Press("Dette kan stå, gå videre");
+        Assert.Equal("frozen", (await program.Get($"{api}/response")).Text("state"));
+        await lead.Press("Dette kan stå, gå videre");
+        await lead.Open($"{page}/signer");
+        await lead.Press("Gi svar", ("svar", "Sign"));
+
+        var submission = new
+        {
+            format = "html",
+            channel = "E-post",
+            publishedUrl = "https://example.org/svar",
+            unsent = true,
+        };
+        (await program.Post($"{api}/response/submit", submission)).IsStatus(201);
+        await lead.Open(page);
+        await lead.Press(
+            "Lagre",
+            ("punkt-0", "Mindre tvang"),
+            ("utfall-0", lead.Page.QuerySelector("[name=utfall-0]")!.GetAttribute("value"))
+        );
+        await lead.Press("Vi har sendt svaret", ("knapp", null));
+        Assert.NotNull(lead.Page.QuerySelector("[value=sendt]"));
+        var sent = (await program.Patch($"{api}/submission", new { sent = true }, IfMatch.Any)).IsStatus(200);
+        Assert.Equal(
+            (submission.publishedUrl, 1),
+            (sent.Text("publishedUrl"), sent.Json.GetProperty("outcome").GetArrayLength())
+        );
+
+        await lead.Open(page);
+        Assert.Null(lead.Page.QuerySelector("[value=sendt]"));
+        await lead.Press("Lagre", ("punkt-0", ""), ("adresse", ""));
+        var cleared = (await program.Get($"{api}/submission")).Json;
+        Assert.Null(cleared.GetProperty("publishedUrl").GetString());
+        Assert.Equal(0, cleared.GetProperty("outcome").GetArrayLength());
+    }
+}

@@ -1,0 +1,135 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.UnsavedTexts.Desk;
+
+namespace NetworkBackend.Tests.Pictures.Desk;
+
+/// <summary>The pictures of an update, in a browser without scripts.</summary>
+[Collection("desk")]
+[Trait("Size", "rest")]
+public class EditingAGallery(RunningGateway gateway)
+{
+    private const string Save = "Lagre endringen";
+
+    private static readonly NamedFile photo = new(Drawings.Png(8, 6), "foto.png");
+
+    [Theory, InlineData(10), InlineData(20_000_000)]
+    public async Task keeps_the_text_and_the_other_pictures_when_one_fails(int length)
+    {
+        using var kari = await Visitor.For(gateway, await gateway.Centre());
+        await kari.Follow("Skriv en sak");
+        NamedFile[] files = [photo, new(new byte[length], "feil.jpg"), photo];
+
+        await kari.Press(
+            "Publiser",
+            ("tittel-nb", "Tur"),
+            ("tekst-nb", "Vi gikk."),
+            ("bilde", files),
+            ("alt", "Et fjell")
+        );
+
+        kari.Shows("feil.jpg");
+        Assert.Equal(("Tur", 2), (Typist.ValueOf(kari, "tittel-nb"), Rows(kari).Length));
+        await kari.Press("Publiser");
+        kari.Shows("Bilde 2: Skriv hva bildet viser");
+
+        var discarded = Rows(kari)[1];
+        await kari.Press("Publiser", ($"uten-{discarded}", "on"));
+        (await gateway.Operator.Get($"/v1/pictures/{discarded}")).IsStatus(404);
+    }
+
+    [Fact]
+    public async Task keeps_each_text_with_its_picture_when_a_colleague_changes_the_order()
+    {
+        var centre = await gateway.Centre();
+        using var kari = await Visitor.For(gateway, centre);
+        using var ola = await Visitor.For(gateway, centre);
+        var ids = await Publish(kari);
+        await ola.Open(kari.Address);
+        await ola.Press("↓");
+        await ola.Press(Save, ($"uten-{ids[2]}", "on"));
+
+        await kari.Press(Save, ("alt", "Første"), ($"alt-{ids[1]}", "Andre"), ($"bildetekst-{ids[0]}", "Ny"));
+
+        Assert.Equal(["B", "Ny"], Captions(kari));
+        Assert.Equal(
+            ["Andre", "Første"],
+            kari.Page.QuerySelectorAll(".preview img").Select(it => it.GetAttribute("alt"))
+        );
+    }
+
+    [Fact]
+    public async Task asks_about_personal_data_in_a_caption()
+    {
+        using var kari = await Visitor.For(gateway, await gateway.Centre());
+        var ids = await Publish(kari);
+
+        await kari.Press(Save, ($"bildetekst-{ids[2]}", "Kari Navngitt har blitt rusfri."));
+
+        kari.Shows("Kan alle lese dette");
+    }
+
+    [Fact]
+    public async Task takes_a_version_back_without_the_picture_that_was_erased()
+    {
+        using var kari = await Visitor.For(gateway, await gateway.Centre());
+        var ids = await Publish(kari);
+        var page = kari.Path;
+        await kari.Press(Save, ($"uten-{ids[1]}", "on"));
+        await kari.Follow("Slett bildet overalt");
+        await kari.Press("Slett for godt");
+
+        await kari.Open($"{page}/versjoner/1");
+        await kari.Press("Ta tilbake");
+
+        Assert.Equal(["B", "C"], Captions(kari));
+    }
+
+    [Fact]
+    public async Task finds_names_in_captions_credits_and_bylines()
+    {
+        var centre = await gateway.Centre();
+        using var kari = await Visitor.For(gateway, centre);
+        var ids = await Publish(kari);
+        await kari.Press(
+            Save,
+            ($"bildetekst-{ids[1]}", "Åse taler"),
+            ($"foto-{ids[2]}", "Knipsrud"),
+            ("skrevet-av", "Av Pennestad")
+        );
+        kari.ShowsNo("Tekst: Av");
+
+        foreach (
+            var (name, isFound) in new[] { ("åse", true), ("knips", true), ("pennestad", true), ("caption", false) }
+        )
+        {
+            await kari.Open($"/desk/{centre}/saker?sok={name}");
+            Assert.Equal(isFound, kari.Page.QuerySelector("main a[href*='/saker/upd-']") is not null);
+        }
+    }
+
+    private static async Task<string[]> Publish(Visitor writer)
+    {
+        await writer.Follow("Skriv en sak");
+        await writer.Press(
+            "Forhåndsvis",
+            ("tittel-nb", "Tur"),
+            ("tekst-nb", "Vi gikk."),
+            ("bilde", new[] { photo, photo, photo })
+        );
+        var ids = Rows(writer);
+        await writer.Press(
+            "Publiser",
+            ($"bildetekst-{ids[0]}", "A"),
+            ($"bildetekst-{ids[1]}", "B"),
+            ($"bildetekst-{ids[2]}", "C")
+        );
+        Assert.Equal(["A", "B", "C"], Captions(writer));
+        return ids;
+    }
+
+    private static string[] Rows(Visitor writer) => Typist.ValueOf(writer, "bilder")!.Split(' ');
+
+    private static IEnumerable<string> Captions(Visitor writer) =>
+        writer.Page.QuerySelectorAll("figcaption").Select(it => it.TextContent.Trim());
+}

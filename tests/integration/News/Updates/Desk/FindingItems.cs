@@ -1,0 +1,156 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Updates.Desk;
+
+/// <summary>Somebody looks for an item of their centre under <em>Saker</em>.</summary>
+[Collection("desk")]
+[Trait("Size", "rest")]
+public class FindingItems(RunningGateway gateway)
+{
+    [Theory]
+    [InlineData("turene")] // another form of a word in the title
+    [InlineData("kanel")] // the beginning of a word in the text
+    [InlineData("{id}")]
+    [InlineData("https://network.example/nyheter/fjelltur-{id}?fbclid=1")]
+    [InlineData("network.example/nn/nyheter/{id}")]
+    [InlineData("/updates/{id}.html")]
+    public async Task finds_drafts_by_words_and_addresses(string typed)
+    {
+        var centre = await gateway.Centre();
+        using var writer = await Visitor.For(gateway, centre);
+        var id = await Write(writer, "Tur til fjells", "Vi tar med kanelboller.", "Lagre uten å publisere");
+        await Write(writer, "Kafé", "Kom innom.", "Publiser");
+
+        await Seek(writer, typed.Replace("{id}", id, StringComparison.Ordinal));
+
+        Assert.Equal(["Tur til fjells"], Titles(writer));
+        Assert.Matches("Utkast · .* · Kari", writer.Page.QuerySelector(".found .by")!.TextContent);
+    }
+
+    [Fact]
+    public async Task takes_a_whole_paragraph()
+    {
+        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        var text = string.Join(' ', Enumerable.Range(0, 80).Select(it => $"ord{it}"));
+        await Write(writer, "Langt", text, "Lagre uten å publisere");
+
+        await Seek(writer, text);
+
+        Assert.Equal(["Langt"], Titles(writer));
+    }
+
+    [Fact]
+    public async Task says_whose_an_item_is_that_another_centre_has_published()
+    {
+        var other = await gateway.Centre();
+        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        var published = await RunningGateway.Published(gateway.Operator, other, "Åpen dag");
+
+        await Seek(writer, $"https://network.example/nyheter/apen-dag-{published.Text("id")}");
+
+        Assert.Empty(Titles(writer));
+        writer.Shows($"Saken er til {(await gateway.Public.Get($"/v1/centres/{other}")).Text("name")}");
+    }
+
+    [Fact]
+    public async Task shows_nothing_of_other_centres_drafts()
+    {
+        var other = await gateway.Centre();
+        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        var draft = (await RunningGateway.Draft(gateway.Operator, other, "Hemmelig")).Text("id");
+
+        foreach (var typed in new[] { "hemmelig", draft })
+        {
+            await Seek(writer, typed);
+            writer.Shows("Vi fant ingen saker");
+        }
+    }
+
+    [Fact]
+    public async Task shows_planned_items_together_with_the_next_one_first()
+    {
+        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        await Write(writer, "Utkast", "Tekst.", "Lagre uten å publisere");
+        await Write(writer, "Julebord", "Tekst.", "Publiser", "2099-12-01T09:00");
+        await Write(writer, "Påske", "Tekst.", "Publiser", "2099-03-01T09:00");
+
+        await writer.Follow("Saker");
+
+        var planned = writer.Page.QuerySelectorAll("h2").Single(it => it.TextContent == "Planlagt").NextElementSibling!;
+        Assert.Equal(["Påske", "Julebord"], planned.QuerySelectorAll("a").Select(it => it.TextContent));
+        Assert.Contains("Publiseres søndag 1. mars 2099", planned.TextContent, StringComparison.Ordinal);
+        Assert.Equal(
+            "Utkast",
+            writer
+                .Page.QuerySelectorAll("h2")
+                .Single(it => it.TextContent == "Utkast")
+                .NextElementSibling!.QuerySelector("a")!
+                .TextContent
+        );
+    }
+
+    [Fact]
+    public async Task has_pages()
+    {
+        var centre = await gateway.Centre();
+        using var writer = await Visitor.For(gateway, centre);
+        string[] titles = [.. Enumerable.Range(1, 45).Select(it => $"Sak nummer {it}")];
+        foreach (var some in titles.Chunk(9))
+        {
+            await Task.WhenAll(some.Select(it => RunningGateway.Draft(gateway.Operator, centre, it)));
+        }
+
+        List<string> seen = [];
+        await Seek(writer, "nummer");
+        seen.AddRange(Titles(writer));
+        while (writer.Text.Contains("Eldre saker", StringComparison.Ordinal))
+        {
+            await writer.Press("Eldre saker");
+            Assert.DoesNotContain("nummer", writer.Address, StringComparison.Ordinal);
+            seen.AddRange(Titles(writer));
+        }
+
+        Assert.Equal(titles.Order(StringComparer.Ordinal), seen.Order(StringComparer.Ordinal));
+        await writer.Follow("Saker");
+        Assert.Equal(20, Titles(writer).Length);
+        await writer.Follow("Vis alle");
+        Assert.Equal($"/desk/{centre}/saker?vis=utkast", writer.Address);
+    }
+
+    [Fact]
+    public async Task gives_the_public_address_after_publishing()
+    {
+        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        var id = await Write(writer, "Åpen dag", "Velkommen.", "Publiser");
+
+        var address = writer.Page.QuerySelector("input[readonly]")!.GetAttribute("value")!;
+
+        Assert.EndsWith($"/nyheter/apen-dag-{id}", address, StringComparison.Ordinal);
+        using Visitor reader = new(gateway.Public.Http.BaseAddress!);
+        await reader.Open(new Uri(address).PathAndQuery);
+        reader.Shows("Velkommen.");
+    }
+
+    private static async Task Seek(Visitor writer, string typed)
+    {
+        await writer.Follow("Saker");
+        await writer.Press("Søk", ("sok", typed));
+    }
+
+    private static string[] Titles(Visitor writer) =>
+        [.. writer.Page.QuerySelectorAll(".found a").Select(it => it.TextContent)];
+
+    private static async Task<string> Write(
+        Visitor writer,
+        string title,
+        string text,
+        string button,
+        string? time = null
+    )
+    {
+        await writer.Open($"/desk/{writer.CurrentOrganisation}/saker/ny");
+        await writer.Press(button, ("tittel-nb", title), ("tekst-nb", text), ("nar", time ?? ""));
+        return writer.CurrentId;
+    }
+}

@@ -1,0 +1,131 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Storage;
+using static NetworkBackend.Tests.Updates.AnnouncedSources;
+
+namespace NetworkBackend.Tests.Updates.Desk;
+
+/// <summary>Staff cannot take an announcement for its source.</summary>
+[Collection("desk")]
+public class OpeningAnAnnouncement(RunningGateway gateway)
+{
+    [Theory, OnDatabases]
+    public Task leads_to_the_activity_and_can_erase(DatabaseKind kind) =>
+        GatewayOnDatabase.Run(kind, gateway, async on =>
+        {
+            var owner = await on.Centre();
+            var (activity, update) = await Dinner(on, owner);
+            using var kari = await Visitor.For(on, owner);
+            foreach (var list in new[] { "", "?sok=middag", "?vis=publisert" })
+            {
+                await kari.Open($"/desk/{owner}/saker{list}");
+                kari.ShowsNo("Middag for alle");
+            }
+
+            foreach (var page in new[] { "fjern", "versjoner", "versjoner/1" })
+            {
+                await kari.Open($"/desk/{owner}/saker/{update}/{page}");
+                await kari.Follow("Nyheten om aktiviteten");
+            }
+
+            await kari.Follow("Gå til aktiviteten");
+            await kari.Follow("Nyheten om aktiviteten");
+            kari.Shows("Dette avlyser ikke aktiviteten");
+            await kari.Press("Slett for godt");
+
+            kari.Shows("Aktiviteten og siden dens er som før");
+            Assert.DoesNotContain(
+                "Middag",
+                $"{(await on.Operator.Get($"/v1/updates/{update}")).Json}",
+                StringComparison.Ordinal
+            );
+            Assert.Equal("confirmed", (await on.Public.Get($"/v1/activities/{activity}")).Text("state"));
+        });
+
+    [Fact]
+    public async Task shows_an_unlisted_activity_only_to_its_owner()
+    {
+        var owner = await gateway.Centre();
+        var other = await gateway.Centre();
+        var (activity, update) = await Dinner(gateway, owner);
+        await Unlist(gateway, activity, update);
+        using var kari = await Visitor.For(gateway, owner);
+        using var ola = await Visitor.For(gateway, other);
+
+        await kari.Open($"/desk/{owner}/saker?vis=trukket");
+        await ola.Open($"/desk/{other}/saker/{update}/fjern");
+
+        Assert.DoesNotContain("Middag for alle", kari.Text + ola.Text, StringComparison.Ordinal);
+        await kari.Open($"/desk/{owner}/saker/{update}/fjernet");
+        await kari.Follow("Gå til aktiviteten");
+    }
+
+    [Fact]
+    public async Task shows_each_new_name_of_a_centre_that_only_lends_its_house()
+    {
+        var house = await gateway.Centre();
+        var (_, update) = await Dinner(gateway, await gateway.Centre(), house);
+        foreach (var name in new[] { "Lånehuset", "Nabohuset", "Lånehuset" })
+        {
+            (await gateway.Operator.Patch($"/v1/centres/{house}", new { name }, IfMatch.Any)).IsStatus(200);
+            var shown = await gateway.Public.Get($"/v1/updates/{update}");
+            var body = shown.Json.GetProperty("texts")[0].GetProperty("body").GetString();
+            Assert.Contains($"Sted: {name}.", body, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task a_co_organiser_is_led_to_an_unlisted_activity_until_it_leaves()
+    {
+        var partner = await gateway.Centre();
+        var (activity, update) = await Dinner(gateway, await gateway.Centre(), partner: partner);
+        using var ola = await Visitor.For(gateway, partner);
+        var page = $"/desk/{partner}/saker/{update}";
+        await ola.Open(page);
+        ola.ShowsNo("Ta bort navnet");
+
+        await Unlist(gateway, activity, update);
+        await ola.Open(page);
+        await ola.Follow("Gå til aktiviteten");
+        Assert.Equal($"/desk/{partner}/aktiviteter/{activity}", ola.Address);
+
+        (await gateway.Operator.Post($"/v1/activities/{activity}/organisers/{partner}/leave", null)).IsStatus(200);
+        await ola.Open(page);
+        Assert.DoesNotContain(activity, ola.Page.Body!.OuterHtml, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task erasing_the_news_about_an_op_ed_says_that_the_text_stays()
+    {
+        var lead = await gateway.Centre();
+        var (text, update) = await OpEd(gateway, lead, signer: lead);
+        using var kari = await Visitor.For(gateway, lead);
+        await kari.Follow("Saker");
+        kari.ShowsNo("Ettervern");
+        await kari.Open($"/desk/{lead}/saker/{update}/fjern");
+        Assert.Equal($"/desk/{lead}/svar/{text}", kari.Address);
+        await kari.Open($"/desk/{lead}/saker?sok=ettervern");
+        await kari.Follow("Kronikk: Ettervern");
+
+        await kari.Press("Slett for godt");
+
+        kari.Shows("Selve teksten står fortsatt");
+        Assert.Empty((await gateway.Public.Get($"/v1/feeds/centres/{lead}")).Items);
+        await kari.Open($"/horingssvar/{text}");
+        kari.Shows("fire uker");
+    }
+
+    [Fact]
+    public async Task the_owner_publishes_a_draft_announcement()
+    {
+        var lead = await gateway.Centre();
+        var (_, update) = await OpEd(gateway, lead, signer: await gateway.Member());
+        using var kari = await Visitor.For(gateway, lead);
+        await kari.Follow("Kronikk: Ettervern");
+
+        await kari.Press("Publiser nyheten");
+
+        (await gateway.Public.Get($"/v1/updates/{update}")).IsStatus(200);
+        kari.ShowsNo("Publiser nyheten");
+    }
+}

@@ -1,0 +1,47 @@
+using NetworkBackend.Tests.Activities;
+using NetworkBackend.Tests.Activities.Access;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Updates.Desk;
+
+/// <summary>U+FFFE comes with text that is copied from a PDF file, and .NET cannot normalise it.</summary>
+[Collection("desk")]
+public class PastingANoncharacter(RunningGateway gateway)
+{
+    private const string Pasted = "Anne\uFFFEKari";
+
+    [Fact]
+    public async Task leaves_the_pages_of_an_update_readable()
+    {
+        var owner = await gateway.Centre();
+        var update = new
+        {
+            owner,
+            byline = Pasted,
+            texts = ExampleItems.InBokmal(Pasted, Pasted),
+            publish = true,
+        };
+        var id = (await gateway.Operator.Post("/v1/updates", update)).IsStatus(201).Text("id");
+        using var editor = await Visitor.For(gateway, owner);
+
+        foreach (var path in new[] { "/", $"/desk/{owner}/saker/{id}", $"/sok?q={Uri.EscapeDataString(Pasted)}" })
+        {
+            await editor.Open(path);
+            Assert.Equal((path, 200), (path, editor.Status));
+        }
+    }
+
+    [Fact]
+    public async Task lets_two_people_with_one_mailbox_sign_up()
+    {
+        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var address = gateway.Mailbox("hansen");
+
+        using var first = await gateway.SignUp(there, Pasted, address);
+        using var second = await gateway.SignUp(there, "Ola", address);
+
+        Assert.Equal(200, second.Status);
+        Assert.Equal(2, (await editor.Get($"{there}/registrations")).Json.GetProperty("items").GetArrayLength());
+    }
+}

@@ -1,0 +1,86 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Updates.Desk;
+
+/// <summary>Withdrawing and erasing do what the form said, also late and after a refusal.</summary>
+[Collection("desk")]
+public class RemovingAnUpdate(RunningGateway gateway)
+{
+    private const string Withdraw = "Trekk saken tilbake";
+
+    [Theory, InlineData(true, Withdraw), InlineData(false, "Slett utkastet")]
+    public async Task the_second_of_two_colleagues_erases_nothing(bool isPublished, string button)
+    {
+        var (owner, id) = await Story(isPublished);
+        using var kari = await AtRemoval(owner, id);
+        using var ola = await AtRemoval(owner, id);
+        (string, object?)[] typed = isPublished ? [("grunn", "Feil dato")] : [];
+
+        await kari.Press(button, typed);
+        await ola.Press(button, typed);
+
+        ola.Shows("Navngitt var med");
+    }
+
+    [Fact]
+    public async Task an_erasure_is_still_one_after_a_missing_reason()
+    {
+        var (owner, id) = await Story(isPublished: true);
+        using var kari = await AtRemoval(owner, id);
+        await kari.Press(Withdraw, ("grunn", " "), ("slett", "on"));
+        kari.Shows("Skriv hvorfor");
+
+        await kari.Press(Withdraw, ("grunn", "Etter ønske"));
+
+        await IsErased(kari, owner, id);
+    }
+
+    [Fact]
+    public async Task an_emptied_reason_is_refused_and_an_erasure_replaces_it()
+    {
+        var (owner, id) = await Story(isPublished: true);
+        using var kari = await AtRemoval(owner, id);
+        await kari.Press(Withdraw, ("grunn", "Navngitt ba om det"));
+
+        await kari.Press("Lagre", ("grunn", " "));
+        kari.Shows("Skriv hvorfor");
+
+        await kari.Follow("Slett teksten og bildet for godt");
+        await kari.Press("Slett for godt", ("grunn", "Etter ønske"));
+        await IsErased(kari, owner, id);
+    }
+
+    private async Task IsErased(Visitor editor, string owner, string id)
+    {
+        editor.Shows("Saken er slettet for godt");
+        var stored = await gateway.Operator.Get($"/v1/updates/{id}");
+        Assert.DoesNotContain("Navngitt", $"{stored.Json}", StringComparison.Ordinal);
+        Assert.Empty((await gateway.Public.Get($"/v1/feeds/centres/{owner}")).Items);
+        await editor.Open($"/nyheter/{id}");
+        Assert.Equal(410, editor.Status);
+    }
+
+    private async Task<Visitor> AtRemoval(string owner, string id)
+    {
+        var editor = await Visitor.For(gateway, owner);
+        await editor.Open($"/desk/{owner}/saker/{id}/fjern");
+        return editor;
+    }
+
+    private async Task<(string Owner, string Id)> Story(bool isPublished)
+    {
+        var owner = await gateway.Centre();
+        object[] texts = ExampleItems.InBokmal("Tur", "Navngitt var med.");
+        var story = await gateway.Operator.Post(
+            "/v1/updates",
+            new
+            {
+                owner,
+                texts,
+                publish = isPublished,
+            }
+        );
+        return (owner, story.IsStatus(201).Text("id"));
+    }
+}

@@ -1,0 +1,254 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Updates.Desk;
+
+/// <summary>Centres stand behind each other's items: no name stands under new content that the centre did not accept.</summary>
+[Collection("desk")]
+public class StandingBehindAnItem(RunningGateway gateway)
+{
+    private const string Same = "Ikke kutt i brukerstyrte tilbud.";
+    private const string Opposite = "Kutt i brukerstyrte tilbud.";
+
+    [Fact]
+    public async Task takes_the_name_from_new_content_until_the_centre_accepts_it()
+    {
+        using var joint = await Accepted();
+        await joint.Writer.Press("Lagre endringen", ("tekst-nb", Opposite));
+        joint.Writer.Shows("Si om dette bare er en retting");
+        Assert.Equal(Opposite, joint.Writer.Page.QuerySelector("textarea")!.TextContent.Trim());
+
+        await joint.Writer.Press("Lagre endringen", ("endring", "nytt"));
+
+        joint.Writer.Shows($"{joint.Other} er spurt");
+        Assert.Equal([joint.Owner], await joint.Names());
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        joint.Asked.Shows("Nytt innhold. Står dere bak det også?");
+        await joint.Asked.Follow("Et godt tilbud");
+        Assert.Contains(
+            "Ikke",
+            string.Concat(joint.Asked.Page.QuerySelectorAll(".runs del").Select(run => run.TextContent)),
+            StringComparison.Ordinal
+        );
+        await joint.Asked.Press("Ja, vi står bak");
+        Assert.Equal([joint.Owner, joint.Other], await joint.Names());
+    }
+
+    [Fact]
+    public async Task asks_nobody_after_a_correction_and_shows_all_changes_since_the_answer()
+    {
+        using var joint = await Accepted();
+        await joint.Writer.Press(
+            "Lagre endringen",
+            ("tekst-nb", "Ikke kutt i gode brukerstyrte tilbud."),
+            ("endring", "retting")
+        );
+        await joint.Writer.Press(
+            "Lagre endringen",
+            ("tekst-nb", "Ikke kutt i gode brukerstyrte tilbud, sier vi."),
+            ("endring", "retting")
+        );
+        Assert.Equal([joint.Owner, joint.Other], await joint.Names());
+
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        joint.Asked.Shows("Rettet sak med navnet deres");
+        joint.Asked.ShowsNo("Ja, vi står bak");
+        await joint.Asked.Follow("Et godt tilbud");
+
+        var added = string.Concat(joint.Asked.Page.QuerySelectorAll(".runs ins").Select(run => run.TextContent));
+        Assert.Contains("gode", added, StringComparison.Ordinal);
+        Assert.Contains("sier vi", added, StringComparison.Ordinal);
+        await joint.Asked.Press("Ta bort navnet vårt");
+        joint.Asked.Shows("Navnet deres står ikke lenger på saken");
+        Assert.Equal([joint.Owner], await joint.Names());
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        joint.Asked.Shows("Ingenting venter");
+    }
+
+    [Fact]
+    public async Task does_not_count_a_yes_to_the_text_before()
+    {
+        using var joint = await Written("Publiser");
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        await joint.Asked.Follow("Les og svar");
+        await joint.Writer.Press("Lagre endringen", ("tekst-nb", Opposite));
+
+        await joint.Asked.Press("Ja, vi står bak");
+
+        joint.Asked.Shows("nytt innhold siden du åpnet den");
+        Assert.Equal([joint.Owner], await joint.Names());
+        await joint.Asked.Press("Ja, vi står bak");
+        Assert.Equal([joint.Owner, joint.Other], await joint.Names());
+    }
+
+    [Fact]
+    public async Task shows_what_was_changed_in_a_draft_after_the_answer()
+    {
+        using var joint = await Written("Lagre uten å publisere");
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        await joint.Asked.Follow("Les og svar");
+        await joint.Asked.Press("Ja, vi står bak");
+        await joint.Writer.Press("Publiser", ("tekst-nb", Opposite));
+        await joint.Writer.Press("Publiser", ("endring", "nytt"));
+
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        await joint.Asked.Follow("Et godt tilbud");
+
+        Assert.Contains(
+            "Ikke",
+            string.Concat(joint.Asked.Page.QuerySelectorAll(".runs del").Select(run => run.TextContent)),
+            StringComparison.Ordinal
+        );
+        Assert.Equal([joint.Owner], await joint.Names());
+    }
+
+    [Fact]
+    public async Task brings_an_answer_in_words_to_the_author_until_it_is_read()
+    {
+        const string words = "Ikke før dere nevner de pårørende.";
+        using var joint = await Written("Lagre uten å publisere");
+        joint.Writer.Shows($"Lagret. {joint.Other} er spurt");
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        await joint.Asked.Follow("Et godt tilbud");
+        await joint.Asked.Press("Nei", ("ord", words));
+
+        await joint.Writer.Open($"/desk/{joint.Owner}");
+        Assert.Contains(words, joint.Writer.Page.QuerySelector(".notices")!.TextContent, StringComparison.Ordinal);
+        await joint.Writer.Press("Greit");
+        joint.Writer.ShowsNo(words);
+        await joint.Writer.Open(joint.Item);
+        joint.Writer.Shows(words);
+
+        await joint.Asked.Press("Slett det som er skrevet");
+        joint.Asked.ShowsNo(words);
+        await joint.Writer.Open(joint.Item);
+        joint.Writer.ShowsNo(words);
+        joint.Writer.Shows("sa nei");
+    }
+
+    [Theory, InlineData("Publiser", "allerede publisert"), InlineData("Lagre uten å publisere", "ikke publisert ennå")]
+    public async Task an_invitation_has_the_publication_then_the_text_then_the_buttons(string button, string state)
+    {
+        using var joint = await Written(button);
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        joint.Asked.ShowsNo("Ja, vi står bak");
+
+        await joint.Asked.Follow("Les og svar");
+
+        Assert.Matches($"(?s){state}.*{Same}.*Ja, vi står bak", joint.Asked.Text);
+    }
+
+    [Fact]
+    public async Task a_centre_that_said_no_can_be_asked_about_a_changed_text()
+    {
+        using var joint = await Written("Publiser");
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        await joint.Asked.Follow("Les og svar");
+        await joint.Asked.Press("Nei", ("ord", "Nevn de pårørende."));
+        await joint.Writer.Open(joint.Item);
+        joint.Writer.ShowsNo("Spør igjen");
+        var path = $"/v1/updates/{joint.Item.Split('/')[^1]}";
+        var early = await gateway.Operator.Patch(path, new { askAgain = new[] { joint.Other } }, IfMatch.Any);
+        early.IsProblem(409, "consent.cannot_ask_again");
+
+        await joint.Writer.Press("Lagre endringen", ("tekst-nb", $"{Same} Husk de pårørende."));
+        await joint.Writer.Press("Spør igjen");
+
+        Assert.Equal([joint.Owner], await joint.Names());
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        await joint.Asked.Follow("Les og svar");
+        await joint.Asked.Press("Ja, vi står bak");
+        Assert.Equal([joint.Owner, joint.Other], await joint.Names());
+    }
+
+    [Fact]
+    public async Task takes_back_a_question_to_the_wrong_centre()
+    {
+        using var joint = await Written("Lagre uten å publisere");
+
+        await joint.Writer.Press("Ta tilbake spørsmålet");
+
+        joint.Writer.Shows("Spørsmålet er tatt tilbake");
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        joint.Asked.Shows("Ingenting venter");
+    }
+
+    [Fact]
+    public async Task keeps_the_words_of_an_answer_that_comes_too_late()
+    {
+        const string words = "Ja, hvis dere tar bort siste setning.";
+        using var joint = await Written("Lagre uten å publisere");
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        await joint.Asked.Follow("Et godt tilbud");
+        await joint.Writer.Press("Ta tilbake spørsmålet");
+
+        await joint.Asked.Press("Nei", ("ord", words));
+
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        joint.Asked.Shows(words);
+    }
+
+    [Fact]
+    public async Task says_where_nobody_can_answer_at_the_desk()
+    {
+        var (staffed, empty) = (await gateway.Centre(), await gateway.Centre());
+        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var colleague = await Visitor.For(gateway, staffed);
+        await writer.Follow("Skriv en sak");
+
+        string Label(string centre) =>
+            writer.Page.QuerySelector($"option[value='{centre}'], label:has(> input[value='{centre}'])")!.TextContent;
+        Assert.Equal(1, writer.Text.AsSpan().Count("* Ingen der bruker skrivebordet ennå"));
+        Assert.EndsWith("*", Label(empty), StringComparison.Ordinal);
+        Assert.DoesNotContain("*", Label(staffed), StringComparison.Ordinal);
+    }
+
+    /// <summary>A published item that another centre stands behind.</summary>
+    private async Task<Joint> Accepted()
+    {
+        var joint = await Written("Publiser");
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        await joint.Asked.Follow("Les og svar");
+        await joint.Asked.Press("Ja, vi står bak");
+        await joint.Writer.Open(joint.Item);
+        return joint;
+    }
+
+    /// <summary>An item that another centre is asked about.</summary>
+    private async Task<Joint> Written(string button)
+    {
+        var (owner, other) = (await gateway.Centre(), await gateway.Centre());
+        var writer = await Visitor.For(gateway, owner);
+        var asked = await Visitor.For(gateway, other);
+        await writer.Follow("Skriv en sak");
+        await writer.Press(button, ("tittel-nb", "Et godt tilbud"), ("tekst-nb", Same), ("spor", new[] { other }));
+        return new(gateway, writer, asked, owner, other, writer.Path);
+    }
+
+    /// <summary>An item, its writer, and somebody at the centre that was asked. Centres are called by their ids.</summary>
+    private sealed record Joint(
+        RunningGateway Gateway,
+        Visitor Writer,
+        Visitor Asked,
+        string Owner,
+        string Other,
+        string Item
+    ) : IDisposable
+    {
+        /// <summary>The names that the public sees on the item.</summary>
+        public async Task<string[]> Names() =>
+            [
+                .. (await Gateway.Public.Get($"/v1/updates/{Item.Split('/')[^1]}"))
+                    .IsStatus(200)
+                    .Json.GetProperty("centres")
+                    .EnumerateArray()
+                    .Select(it => it.GetProperty("id").GetString()!),
+            ];
+
+        public void Dispose()
+        {
+            Writer.Dispose();
+            Asked.Dispose();
+        }
+    }
+}

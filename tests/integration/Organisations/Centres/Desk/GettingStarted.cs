@@ -1,0 +1,53 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Centres.Desk;
+
+[Collection("desk")]
+public class GettingStarted(RunningGateway gateway)
+{
+    [Fact]
+    public async Task leads_a_new_leader_through_contact_and_hours_and_says_what_the_passkey_is_for()
+    {
+        var centre = await gateway.Centre();
+        using var leader = await Visitor.For(gateway, centre, "leader");
+        Assert.NotNull(leader.Page.QuerySelector("form[data-passkey=create]"));
+        leader.ShowsNo("Ingenting venter");
+
+        await leader.Follow("Skriv telefonnummer og adresse");
+        await leader.Press("Lagre", ("telefon", "62 00 00 00"), ("adresse", "Storgata 12, 2408 Elverum"));
+        await leader.Follow("Venter på deg");
+        await leader.Follow("Skriv når dere har åpent");
+        await leader.Press("Lagre", ("fra-alle", "09:00"), ("til-alle", "15:00"));
+        await leader.Follow("Senteret");
+        leader.Shows("09:00–15:00");
+        Assert.NotNull(leader.Page.QuerySelector("details:not([open]) [name=fra-0]"));
+        await leader.Follow("Venter på deg");
+
+        leader.ShowsNo("Kom i gang");
+        await leader.Follow("Meg");
+        Assert.Matches("(?s)etter 12 timer.*bare den som drifter", leader.Text);
+        await Visitor.Link(gateway, centre, "leader");
+        await leader.Follow("Meg");
+        Assert.Matches(@"Kari\S* kan gi deg en ny lenke", leader.Text);
+    }
+
+    [Theory]
+    [
+        InlineData("Skriv en sak", "saker/"),
+        InlineData("Planlegg en aktivitet", "aktiviteter"),
+        InlineData("Svar på en høring", "svar")
+    ]
+    public async Task the_first_page_offers_each_main_job_to_editors_but_not_to_readers(string job, string path)
+    {
+        var centre = await gateway.Centre();
+        using var editor = await Visitor.For(gateway, centre);
+        using var reader = await Visitor.For(gateway, centre, "reader");
+
+        await editor.Follow(job);
+
+        Assert.Equal(200, editor.Status);
+        Assert.StartsWith($"/desk/{centre}/{path}", editor.Address, StringComparison.Ordinal);
+        reader.ShowsNo(job);
+    }
+}

@@ -1,0 +1,103 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.UnsavedTexts.Desk;
+using NetworkBackend.Tests.Webhooks;
+
+namespace NetworkBackend.Tests.Keys.Desk;
+
+[Collection("desk")]
+[Trait("Size", "rest")]
+public class ConnectingAProgram(RunningGateway gateway)
+{
+    [Theory]
+    [InlineData("nettsted", "files.write pictures.write updates.publish updates.write")]
+    [InlineData("endringer", "webhooks.read webhooks.write")]
+    [InlineData("aktiviteter", "activities.write pictures.write updates.publish")]
+    [InlineData("tilbud", "offerings.write")]
+    [InlineData("pamelding", "registrations.write")]
+    [InlineData("deltakere", "registrations.read registrations.write")]
+    public async Task issues_a_narrow_key_that_does_its_job_and_shows_it_once(string purpose, string scopes)
+    {
+        var centre = await gateway.Centre();
+        using var leader = await Leader(centre);
+        await leader.Press("Lag nøkkel", ("navn", "Vårt <program>"), ("formal", purpose));
+        var program = await TakeKey(leader);
+
+        var permissions = (await program.Get("/v1/keys/current")).Json.GetProperty("permissions").EnumerateArray();
+        Assert.Equal(scopes.Split(' '), permissions.Select(it => it.GetString()).Order());
+        Assert.Equal("Vårt <program>", Assert.Single(leader.Page.QuerySelectorAll(".tasks h2")).TextContent);
+        Assert.DoesNotContain(program.Key!, leader.Page.Body!.InnerHtml, StringComparison.Ordinal);
+        Assert.Equal(purpose == "deltakere", leader.Text.Contains("Kan lese deltakerlister", StringComparison.Ordinal));
+        await new ProgramJobs(gateway, program, centre).Do(purpose);
+    }
+
+    [Fact]
+    public async Task keeps_idempotency_keys_through_two_rotations_and_revokes_at_once()
+    {
+        var centre = await gateway.Centre();
+        using var leader = await Leader(centre);
+        await leader.Press("Lag nøkkel", ("navn", "Nettsted"), ("formal", "nettsted"));
+        var first = await TakeKey(leader);
+        var draft = await Draft(first);
+
+        await leader.Press("Bytt nøkkel");
+        await TakeKey(leader);
+        await leader.Press("Bytt nøkkel");
+        var third = await TakeKey(leader);
+        Assert.Equal(draft.Text("id"), (await Draft(third)).Text("id"));
+
+        await leader.Press("Sperr nøkkelen");
+        (await Draft(third)).IsStatus(401);
+        (await Draft(first)).IsStatus(201);
+        Assert.Equal(2, leader.Page.QuerySelectorAll(".tasks .state").Length);
+
+        Task<Reply> Draft(Client program) =>
+            program.Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", "post-17"));
+    }
+
+    [Fact]
+    public async Task shows_keys_from_the_api_and_a_webhook_while_it_fails()
+    {
+        var centre = await gateway.Centre();
+        var program = await gateway.KeyFor(centre, "editor");
+        await using var receiver = await Receiver.Start();
+        var webhook = await program.Post(
+            "/v1/webhooks",
+            new { url = receiver.Address(), types = new[] { "update.merged" } }
+        );
+        using var leader = await Leader(centre);
+        Assert.Matches("(?s)Kan lese deltakerlister.*sist brukt", leader.Text);
+
+        foreach (var status in new[] { 500, 204 })
+        {
+            receiver.Answers = _ => Task.FromResult(status);
+            await program.Post($"/v1/webhooks/{webhook.Text("id")}/test", null);
+            await leader.Follow("API-nøkler");
+            Assert.Equal(status == 500, leader.Text.Contains("får ikke beskjed", StringComparison.Ordinal));
+        }
+    }
+
+    [Fact]
+    public async Task issues_nothing_without_a_purpose()
+    {
+        using var leader = await Leader(await gateway.Centre());
+        await leader.Press("Lag nøkkel", ("navn", "Nettsted"));
+
+        Assert.Equal((422, "Nettsted"), (leader.Status, Typist.ValueOf(leader, "navn")));
+        Assert.Empty(leader.Page.QuerySelectorAll(".tasks h2"));
+    }
+
+    private async Task<Visitor> Leader(string centre)
+    {
+        var leader = await Visitor.For(gateway, centre, "leader");
+        await leader.Follow("API-nøkler");
+        return leader;
+    }
+
+    private async Task<Client> TakeKey(Visitor leader)
+    {
+        var key = leader.Page.QuerySelector("input[data-copy]")!.GetAttribute("value");
+        await leader.Follow("Tilbake");
+        return gateway.Public.With(key);
+    }
+}

@@ -1,0 +1,207 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Keys.Desk;
+
+[Collection("desk")]
+public class SigningIn(RunningGateway gateway)
+{
+    [Fact]
+    public async Task begins_with_a_link_that_works_once()
+    {
+        var centre = await gateway.Centre();
+        var code = await Visitor.Link(gateway, centre, "editor");
+        using Visitor person = new(gateway.Public.Http.BaseAddress!);
+        using Visitor other = new(gateway.Public.Http.BaseAddress!);
+        await person.Open($"/logg-inn?kode={code}");
+        await other.Open($"/logg-inn?kode={code}"); // a mail program looks at it
+
+        await person.Press("Logg inn");
+        await other.Press("Logg inn");
+
+        Assert.Equal((200, $"/desk/{centre}?gjort=innlogget"), (person.Status, person.Address));
+        Assert.Equal(401, other.Status);
+        other.Shows("Lenken virker ikke");
+    }
+
+    /// <summary>The server goes by the tests' clock, and the browser by the system's.</summary>
+    [Fact]
+    public async Task lasts_as_long_in_a_browser_whose_clock_is_wrong()
+    {
+        using var person = await Visitor.For(gateway, await gateway.Centre());
+
+        var left = person.CookiesExpire.Max().ToUniversalTime() - TestClock.Real.GetUtcNow().UtcDateTime;
+
+        Assert.InRange(left.TotalDays, 179, 180);
+    }
+
+    [Fact]
+    public async Task works_also_when_the_button_is_pressed_twice()
+    {
+        var centre = await gateway.Centre();
+        using Visitor person = new(gateway.Public.Http.BaseAddress!);
+        await person.Open($"/logg-inn?kode={await Visitor.Link(gateway, centre, "editor")}");
+        var page = person.Page;
+        await person.Press("Logg inn");
+        using Visitor again = new(gateway.Public.Http.BaseAddress!) { Page = page };
+        await again.Press("Logg inn");
+        Assert.Equal(200, again.Status);
+        Assert.Equal(person.Cookies, again.Cookies);
+    }
+
+    [Fact]
+    public async Task opens_the_desk_with_an_old_link_for_somebody_who_is_signed_in_there()
+    {
+        var (one, other) = (await gateway.Centre(), await gateway.Centre());
+        var (code, elsewhere) = (
+            await Visitor.Link(gateway, one, "editor"),
+            await Visitor.Link(gateway, other, "editor")
+        );
+        using Visitor person = new(gateway.Public.Http.BaseAddress!);
+        using Visitor colleague = new(gateway.Public.Http.BaseAddress!);
+        await person.Open($"/logg-inn?kode={code}");
+        await person.Press("Logg inn");
+        await colleague.Open($"/logg-inn?kode={elsewhere}");
+        colleague.Shows($"Lenken er til {await NameOf(other)}");
+        await colleague.Press("Logg inn");
+
+        await person.Open($"/logg-inn?kode={code}");
+        Assert.Equal((200, $"/desk/{one}"), (person.Status, person.Address));
+
+        await person.Open("/logg-inn");
+        await person.Press("Logg inn", ("kode", $"https://network.example/logg-inn?kode={code}"));
+        Assert.Equal((200, $"/desk/{one}"), (person.Status, person.Address));
+
+        await person.Open($"/logg-inn?kode={elsewhere}");
+        Assert.StartsWith("/logg-inn", person.Address, StringComparison.Ordinal);
+        person.Shows($"virker ikke lenger. Den er til {await NameOf(other)}");
+    }
+
+    [Fact]
+    public async Task says_nothing_about_a_link_to_those_who_guess_its_code()
+    {
+        var centre = await gateway.Centre();
+        var code = await Visitor.Link(gateway, centre, "editor");
+        using Visitor person = new(gateway.Public.Http.BaseAddress!);
+
+        await person.Open($"/logg-inn?kode={code[..^4]}aaaa");
+
+        person.ShowsNo(await NameOf(centre));
+    }
+
+    [Fact]
+    public async Task opens_nothing_of_the_api_with_the_link_itself()
+    {
+        var code = await Visitor.Link(gateway, await gateway.Centre(), "leader");
+        Assert.Equal(401, (await gateway.Public.With(code).Get("/v1/keys/current")).Status);
+    }
+
+    [Fact]
+    public async Task is_of_no_use_to_the_api_in_a_cookie()
+    {
+        using var person = await Visitor.For(gateway, await gateway.Centre());
+        Assert.Equal(401, (await gateway.Public.Get("/v1/keys/current", ("Cookie", person.Cookies))).Status);
+    }
+
+    [Fact]
+    public async Task ends_at_once_when_somebody_is_no_colleague_any_more()
+    {
+        var centre = await gateway.Centre();
+        using var leader = await Visitor.For(gateway, centre, "leader");
+        using var person = await Visitor.For(gateway, centre);
+        await leader.Follow("Kolleger");
+        var colleague = leader
+            .Page.QuerySelectorAll(".tasks > li")
+            .Single(it => it.TextContent.Contains("Kan skrive og svare", StringComparison.Ordinal));
+        leader.Page.QuerySelectorAll(".tasks > li").Where(it => it != colleague).ToList().ForEach(it => it.Remove());
+
+        await leader.Follow("Fjern fra senteret");
+        leader.Shows("logget ut med en gang");
+        await person.Open($"/desk/{centre}");
+        Assert.Equal($"/desk/{centre}", person.Address); // not yet
+
+        await leader.Press("Fjern fra senteret");
+        await person.Open($"/desk/{centre}");
+
+        Assert.Equal($"/logg-inn?til=/desk/{centre}", person.Address);
+    }
+
+    [Fact]
+    public async Task leaves_a_centre_with_a_leader()
+    {
+        var centre = await gateway.Centre();
+        using var leader = await Visitor.For(gateway, centre, "leader");
+        await leader.Follow("Kolleger");
+        await leader.Press("Kan bare lese");
+        Assert.Equal(422, leader.Status);
+        leader.Shows("må ha en leder");
+    }
+
+    [Fact]
+    public async Task ends_for_all_organisations_at_once()
+    {
+        var (one, other) = (await gateway.Centre(), await gateway.Centre());
+        using var person = await Visitor.For(gateway, one);
+        await person.Open($"/logg-inn?kode={await Visitor.Link(gateway, other, "editor")}");
+        await person.Press("Logg inn");
+        var before = person.Cookies;
+        await person.Follow("Meg");
+
+        await person.Press("Logg ut");
+
+        Assert.Equal("", person.Cookies);
+        Assert.All(before.Split("; "), cookie =>
+            Assert.Equal(
+                401,
+                gateway.Public.With(cookie.Split('=')[1]).Get("/v1/keys/current").GetAwaiter().GetResult().Status
+            )
+        );
+    }
+
+    [Fact]
+    public async Task ends_elsewhere_when_a_telephone_is_lost()
+    {
+        var centre = await gateway.Centre();
+        using var leader = await Visitor.For(gateway, centre, "leader");
+        await leader.Follow("Kolleger");
+        await leader.Press("Lag lenke", ("navn", "Ola"));
+        var link = leader.Page.QuerySelector("input[readonly]")!.GetAttribute("value")!;
+        using Visitor telephone = new(gateway.Public.Http.BaseAddress!);
+        await telephone.Open(new Uri(link).PathAndQuery);
+        await telephone.Press("Logg inn");
+        await leader.Follow("Tilbake");
+        leader
+            .Page.QuerySelectorAll(".tasks > li")
+            .Where(it => !it.TextContent.Contains("Ola", StringComparison.Ordinal))
+            .ToList()
+            .ForEach(it => it.Remove());
+        await leader.Press("Ny lenke");
+        using Visitor machine = new(gateway.Public.Http.BaseAddress!);
+        await machine.Open(new Uri(leader.Page.QuerySelector("input[readonly]")!.GetAttribute("value")!).PathAndQuery);
+        await machine.Press("Logg inn");
+
+        await machine.Follow("Meg");
+        await machine.Press("Logg ut der");
+        await telephone.Open($"/desk/{centre}");
+        await machine.Open($"/desk/{centre}");
+
+        Assert.Equal(($"/logg-inn?til=/desk/{centre}", $"/desk/{centre}"), (telephone.Address, machine.Address));
+    }
+
+    [Fact]
+    public async Task leads_to_a_choice_for_those_who_work_for_two()
+    {
+        var (one, other) = (await gateway.Centre(), await gateway.Centre());
+        using var person = await Visitor.For(gateway, one);
+        await person.Open($"/logg-inn?kode={await Visitor.Link(gateway, other, "editor")}");
+        await person.Press("Logg inn");
+        await person.Open("/desk");
+        Assert.Equal(
+            [$"/desk/{one}", $"/desk/{other}"],
+            person.Page.QuerySelectorAll(".choice a").Select(it => it.GetAttribute("href")).Order()
+        );
+    }
+
+    private async Task<string> NameOf(string centre) =>
+        (await gateway.Public.Get($"/v1/centres/{centre}")).Text("name");
+}

@@ -1,0 +1,75 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Networks.Desk;
+
+[Collection("desk")]
+public class ChoosingOrganisations(RunningGateway gateway)
+{
+    [Theory]
+    [InlineData("saker/ny", "spor")]
+    [InlineData("nytt-nettverk", "hvem")]
+    public async Task shows_eight_boxes_and_offers_each_other_organisation_once(string form, string field)
+    {
+        var centre = await gateway.Centre();
+        var members = await NineMembers();
+        using var leader = await Visitor.For(gateway, centre, "leader");
+
+        await leader.Open($"/desk/{centre}/{form}");
+
+        var offered = Values(leader, $"input[name={field}], [name={field}] option");
+        Assert.Equal(8, Values(leader, $"input[name={field}]:not([value=regionale])").Length);
+        Assert.All(members, member => Assert.Single(offered, member));
+        Assert.DoesNotContain(centre, offered);
+    }
+
+    [Fact]
+    public async Task shows_those_from_the_list_as_ticked_boxes_when_the_form_comes_back()
+    {
+        var members = await NineMembers();
+        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        await writer.Follow("Skriv en sak");
+
+        await writer.Press("Forhåndsvis", ("tittel-nb", "Tur"), ("tekst-nb", "Bli med."), ("spor", members));
+
+        Assert.Equivalent(members, Values(writer, "details[open] input[name=spor][checked]"), strict: true);
+    }
+
+    [Fact]
+    public async Task suggests_the_municipality_of_its_town()
+    {
+        await NineMembers();
+        var centre = await gateway.Centre();
+        var member = await gateway.Member();
+        var town = gateway.Name("Åsen");
+        (await gateway.Operator.Patch($"/v1/centres/{centre}", new { place = town }, IfMatch.Any)).IsStatus(200);
+        (await gateway.Operator.Patch($"/v1/members/{member}", new { name = $"{town} kommune" }, IfMatch.Any)).IsStatus(
+            200
+        );
+        using var writer = await Visitor.For(gateway, centre);
+
+        await writer.Follow("Skriv en sak");
+
+        Assert.Contains(member, Values(writer, "input[name=spor]"));
+    }
+
+    [Fact]
+    public async Task suggests_a_recent_partner()
+    {
+        var centre = await gateway.Centre();
+        await NineMembers();
+        using var writer = await Visitor.For(gateway, centre);
+        await writer.Follow("Skriv en sak");
+        var partner = Values(writer, "[name=spor] option")[^1];
+        await writer.Press("Publiser", ("tittel-nb", "Tur"), ("tekst-nb", "Bli med."), ("spor", partner));
+
+        await writer.Open($"/desk/{centre}/saker/ny");
+
+        Assert.Contains(partner, Values(writer, "input[name=spor]"));
+    }
+
+    private Task<string[]> NineMembers() => Task.WhenAll(Enumerable.Range(0, 9).Select(_ => gateway.Member()));
+
+    private static string[] Values(Visitor visitor, string selector) =>
+        [.. visitor.Page.QuerySelectorAll(selector).Select(it => it.GetAttribute("value")!)];
+}

@@ -1,0 +1,87 @@
+using System.IO.Compression;
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Attention;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Persons.Desk;
+
+[Collection("desk")]
+public class ChoosingALanguage(RunningGateway gateway)
+{
+    [Fact]
+    public async Task holds_for_the_person_in_any_browser_and_in_e_mail()
+    {
+        var centre = await gateway.Centre();
+        using var person = await Visitor.For(gateway, centre);
+        using Visitor elsewhere = new(gateway.Public.Http.BaseAddress!);
+        elsewhere.Take($"{person.Cookies}; sprak=nn");
+        await person.Follow("Meg");
+        await person.Press("Lagre", ("epost", $"{centre}@senteret.example"), ("epostvalg", "AtOnce"));
+
+        await person.Follow("English");
+        await person.Open("/logg-inn?sprak=nb"); // a public page changes no choice
+        await elsewhere.Open($"/desk/{centre}?sprak=klingon");
+        using var colleague = await Visitor.For(gateway, centre);
+        await RunningGateway.Draft(gateway.Operator, await gateway.Centre(), "Bålkveld", [centre]);
+
+        Assert.Equal(("en", "nb"), (LanguageOf(elsewhere), LanguageOf(colleague)));
+        Assert.Equal($"{centre}: 1 new task", (await MailTo($"{centre}@senteret.example")).Subject);
+    }
+
+    [Fact]
+    public async Task on_the_site_lasts_through_signing_in()
+    {
+        using Visitor person = new(gateway.Public.Http.BaseAddress!);
+        await person.Open("/sentre");
+        await person.Follow("English");
+        await person.Follow("Staff sign-in");
+        Assert.Equal("", person.Cookies);
+
+        await person.Press("Sign in", ("kode", await Visitor.Link(gateway, await gateway.Centre(), "editor")));
+        await person.Follow("Me");
+
+        Assert.Equal("en", LanguageOf(person));
+    }
+
+    [Fact]
+    public async Task when_signing_up_holds_for_e_mail_calendar_and_certificate()
+    {
+        var centre = await gateway.Centre();
+        using var organiser = await Visitor.For(gateway, centre);
+        await organiser.Open($"/desk/{centre}/aktiviteter/ny");
+        var (starts, ends) = (TypedTime.Of(TypedTime.Soon), TypedTime.Of(TypedTime.Soon.AddHours(2)));
+        await organiser.PublishActivity(("tittel", "Kaffe"), ("sted", "Hamar"), ("fra", starts), ("til", ends));
+        var path = organiser.Path;
+        using Visitor guest = new(gateway.Public.Http.BaseAddress!);
+        await guest.Open($"/pamelding/{path.Split('/')[^1]}?sprak=en");
+        await guest.Press("Sign me up", ("navn", "Amal"), ("kontakt", $"{centre}@home.example"));
+
+        var mail = await MailTo($"{centre}@home.example");
+        Assert.StartsWith("Appointment ", mail.Subject, StringComparison.Ordinal);
+        Uri link = new(mail.Text.Split('\n')[1]);
+        await guest.Open(link.PathAndQuery);
+        await guest.Follow("Download as a file");
+        Assert.Contains("SUMMARY;LANGUAGE=en:Appointment", guest.Page.Body!.TextContent, StringComparison.Ordinal);
+
+        await organiser.Open($"{path}/folk");
+        await organiser.Press("Kryss av");
+        await using ZipArchive certificate = new(
+            new MemoryStream(await gateway.Public.Http.GetByteArrayAsync($"{link.AbsolutePath}/kursbevis.docx"))
+        );
+        using StreamReader document = new(await certificate.GetEntry("word/document.xml")!.OpenAsync());
+        Assert.Contains("Certificate of attendance", await document.ReadToEndAsync(), StringComparison.Ordinal);
+    }
+
+    private static string? LanguageOf(Visitor visitor) => visitor.Page.DocumentElement.GetAttribute("lang");
+
+    private async Task<MailMessage> MailTo(string address)
+    {
+        await Tests.Waiting.Until(async () =>
+        {
+            await gateway.Services.GetRequiredService<IGrainFactory>().Mailer.Start(CancellationToken.None);
+            return gateway.Post.Sent.Any(it => it.Address == address);
+        });
+        return gateway.Post.Sent.First(it => it.Address == address);
+    }
+}

@@ -1,0 +1,138 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.UnsavedTexts.Desk;
+
+/// <summary>Unsaved text meets other windows, other devices and what colleagues save.</summary>
+[Collection("desk")]
+public class TypingInSeveralPlaces(RunningGateway gateway)
+{
+    [Fact]
+    public async Task shows_it_on_another_device_and_to_nobody_else()
+    {
+        var centre = await gateway.Centre();
+        var (phone, laptop) = await Devices(centre);
+        using var other = await Visitor.For(gateway, centre, "leader");
+        await phone.Follow("Skriv en sak");
+        await Typist.Type(phone, "tekst-nb", ("tittel-nb", "Halvferdig"), ("tekst-nb", "Jeg skrev lenge."));
+
+        await laptop.Follow("Saker");
+        await laptop.Follow("Halvferdig");
+        await other.Follow("Saker");
+
+        Assert.Equal("Jeg skrev lenge.", Typist.ValueOf(laptop, "tekst-nb"));
+        laptop.Shows("Dette er ikke lagret ennå");
+        other.ShowsNo("Halvferdig");
+        phone.Dispose();
+        laptop.Dispose();
+    }
+
+    [Fact]
+    public async Task lets_no_window_overwrite_another_one()
+    {
+        var centre = await gateway.Centre();
+        using var kari = await Visitor.For(gateway, centre);
+        await kari.Open($"/desk/{centre}/svar/ny");
+        var first = kari.Page;
+        await kari.Open($"/desk/{centre}/svar/ny");
+        await Typist.Type(kari, "tittel", ("tittel", "Fra det andre vinduet"));
+        kari.Page = first;
+        await Typist.Type(kari, "tittel", ("tittel", "Fra det første vinduet"));
+
+        await kari.Open($"/desk/{centre}/svar/ny");
+        Assert.Equal("Fra det første vinduet", Typist.ValueOf(kari, "tittel"));
+        await kari.Follow("Fra det andre vinduet");
+        Assert.Equal("Fra det andre vinduet", Typist.ValueOf(kari, "tittel"));
+
+        // The page that shows a text continues it: there are still two.
+        await Typist.Type(kari, "tittel", ("tittel", "Rettet i det andre vinduet"));
+        await kari.Open($"/desk/{centre}");
+        Assert.Equal(
+            ["Rettet i det andre vinduet", "Fra det første vinduet"],
+            kari.Page.QuerySelectorAll("main a[href*='ulagret=']").Select(it => it.TextContent)
+        );
+    }
+
+    [Fact]
+    public async Task shows_both_texts_when_a_colleague_saved_meanwhile()
+    {
+        var centre = await gateway.Centre();
+        using var kari = await Visitor.For(gateway, centre);
+        using var ola = await Visitor.For(gateway, centre);
+        await kari.Follow("Skriv en sak");
+        await kari.Press("Lagre uten å publisere", ("tittel-nb", "Tur"), ("tekst-nb", "Kl. 10."));
+        var item = kari.Path;
+        await ola.Open(item);
+        await Typist.Type(kari, "tekst-nb", ("tekst-nb", "Kl. 11."));
+        await ola.Press("Lagre uten å publisere", ("tittel-nb", "Tur til fjells"), ("tekst-nb", "Kl. 12."));
+
+        await kari.Open(item);
+
+        Assert.Equal(
+            ("Tur til fjells", "Kl. 11."),
+            (Typist.ValueOf(kari, "tittel-nb"), Typist.ValueOf(kari, "tekst-nb"))
+        );
+        Assert.Equal("Kl. 12.", kari.Page.QuerySelector(".unsaved dd")!.TextContent);
+        await kari.Press("Lagre uten å publisere");
+        Assert.Equal(
+            ["Kl. 11.", "Kl. 12."],
+            kari.Page.QuerySelectorAll(".theirs .as-written").Select(it => it.TextContent)
+        );
+        await kari.Press(
+            "Lagre uten å publisere",
+            ("velg-tekst-nb", kari.Page.QuerySelector("[value^=min-]")!.GetAttribute("value"))
+        );
+        kari.Shows("Lagret.");
+        await kari.Open(item);
+        Assert.Equal("Kl. 11.", Typist.ValueOf(kari, "tekst-nb"));
+        Assert.Null(kari.Page.QuerySelector(".unsaved"));
+    }
+
+    [Fact]
+    public async Task puts_a_text_aside_to_keep_the_stored_one()
+    {
+        using var kari = await Visitor.For(gateway, await gateway.Centre());
+        await kari.Follow("Skriv en sak");
+        await kari.Press("Lagre uten å publisere", ("tittel-nb", "Tur"), ("tekst-nb", "Kl. 10."));
+        Assert.Null(kari.Page.QuerySelector("[name=til-side]"));
+        var otherWindow = kari.Page;
+        await kari.Press("Lagre uten å publisere", ("tekst-nb", "Kl. 12."));
+        kari.Page = otherWindow;
+        await kari.Press("Lagre uten å publisere", ("tekst-nb", "Kl. 11."));
+        Assert.NotNull(kari.Page.QuerySelector("[name=til-side][value=ja]"));
+
+        await kari.Press("Behold den andre teksten", ("tittel-nb", "Min tur"));
+
+        Assert.Equal(("Tur", "Kl. 12."), (Typist.ValueOf(kari, "tittel-nb"), Typist.ValueOf(kari, "tekst-nb")));
+        await kari.Follow("Min tur");
+        Assert.Contains("Kl. 11.", Typist.ValueOf(kari, "tekst-nb"), StringComparison.Ordinal);
+    }
+
+    /// <summary>Somebody who is signed in twice.</summary>
+    private async Task<(Visitor Phone, Visitor Laptop)> Devices(string centre)
+    {
+        var person = (await gateway.Operator.Post("/v1/persons", new { name = gateway.Name("Kari") })).Text("id");
+        (await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" })).IsStatus(200);
+        List<Visitor> devices = [];
+        for (var i = 0; i < 2; i++)
+        {
+            var link = await gateway.Operator.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "link",
+                    organisation = centre,
+                    role = "editor",
+                    person,
+                    purpose = "sign-in-link",
+                }
+            );
+            Visitor device = new(gateway.Public.Http.BaseAddress!);
+            await device.Open($"/logg-inn?kode={link.IsStatus(201).Text("key")}");
+            await device.Press("Logg inn");
+            devices.Add(device);
+        }
+
+        return (devices[0], devices[1]);
+    }
+}

@@ -1,0 +1,85 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Pictures;
+
+namespace NetworkBackend.Tests.UnsavedTexts.Desk;
+
+/// <summary>What people type is there again, until they save it or throw it away.</summary>
+[Collection("desk")]
+[Trait("Size", "rest")]
+public class TypingWithoutSaving(RunningGateway gateway)
+{
+    private static readonly string[] pagesOfANewCentre =
+    [
+        "saker/ny",
+        "aktiviteter/ny",
+        "tilbud/ny",
+        "svar/ny",
+        "apningstider",
+        "hjelpeord",
+        "senteret",
+        "sider/om",
+        "kilder",
+        "kolleger",
+    ];
+
+    [Fact]
+    public async Task shows_the_text_again_in_every_form_of_a_new_centre()
+    {
+        var centre = await gateway.Centre();
+        using var kari = await Visitor.For(gateway, centre, "leader");
+        await Typist.WalkThrough(kari, pagesOfANewCentre.Select(it => $"/desk/{centre}/{it}"));
+    }
+
+    [Fact]
+    public async Task keeps_another_language_and_an_uploaded_picture()
+    {
+        var centre = await gateway.Centre();
+        using var kari = await Visitor.For(gateway, centre);
+        await kari.Follow("Skriv en sak");
+        var item = kari.Address;
+        await kari.Press(
+            "nynorsk",
+            ("tittel-nb", "Tur"),
+            ("tekst-nb", "Ikke nå."),
+            ("bilde", Drawings.Png(8, 6)),
+            ("alt", "Et fjell")
+        );
+        await Typist.Type(kari, "tekst-nb", ("tekst-nn", "Ikkje no."));
+
+        await kari.Open(item);
+
+        Assert.Equal(("Ikke nå.", "Ikkje no."), (Typist.ValueOf(kari, "tekst-nb"), Typist.ValueOf(kari, "tekst-nn")));
+        Assert.NotEmpty(kari.Page.QuerySelectorAll("img"));
+    }
+
+    [Fact]
+    public async Task keeps_a_refused_form_without_scripts()
+    {
+        var centre = await gateway.Centre();
+        using var kari = await Visitor.For(gateway, centre, "leader");
+        await kari.Open($"/desk/{centre}/kilder");
+        await kari.Press("Legg til", ("adresse", "ftp://example.org"), ("navn", "Nettsiden vår"));
+        Assert.Equal(422, kari.Status);
+
+        await kari.Open($"/desk/{centre}/kilder");
+
+        Assert.Equal("Nettsiden vår", Typist.ValueOf(kari, "navn"));
+        await kari.Press("Kast");
+        Assert.Equal("", Typist.ValueOf(kari, "navn"));
+    }
+
+    [Fact]
+    public async Task keeps_an_opening_time_that_is_the_only_change()
+    {
+        var centre = await gateway.Centre();
+        using var kari = await Visitor.For(gateway, centre);
+        await kari.Open($"/desk/{centre}/apningstider");
+        await kari.Press("Lagre", ("fra-0", "09:00"), ("til-0", "15:00"));
+        await Typist.Type(kari, "fra-0", ("fra-0", "10:00"));
+
+        await kari.Open($"/desk/{centre}/apningstider");
+
+        Assert.Equal("10:00", Typist.ValueOf(kari, "fra-0"));
+    }
+}
