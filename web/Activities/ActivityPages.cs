@@ -94,12 +94,7 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
             return help;
         }
 
-        var days = query.Month is { } month
-            ? new(DateOnly.FromDateTime(month), DateOnly.FromDateTime(month.AddMonths(1).AddDays(-1)))
-            {
-                WithRoughTimes = true,
-            }
-            : AgendaSelection.Coming(at.Today);
+        var days = query.Month is { } month ? WholeMonth(month) : AgendaSelection.Coming(at.Today);
         var selection = days with
         {
             Part = AgendaPart.Activities,
@@ -162,12 +157,9 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
             ? (await grains.Offering(weekly).Get(Caller.Public, cancellation)).Value
             : null;
         var doors = await grains.DoorQueries.Some(next.Centres, at.Now, cancellation);
-        var page = (
-            await renderer.Render<ActivityPage>(
-                at,
-                new ShownActivity(next, days.Value, doors, pictures.FirstOrDefault(), offering)
-            )
-        ).RightUntilChange(doors.AsSpan());
+        ShownActivity shown = new(next, days.Value, doors, pictures.FirstOrDefault(), offering);
+        var rendered = await renderer.Render<ActivityPage>(at, shown);
+        var page = rendered.RightUntilChange(doors.AsSpan());
 
         // Never cached: a fast answer would show that somebody else has just opened the link.
         if (activity.IsUnlisted)
@@ -178,5 +170,12 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
         var closes = activity.SignUpCloses;
         var closesFirst = closes > at.Now && (page.RightUntil is null || closes < page.RightUntil);
         return closesFirst ? page with { RightUntil = closes } : page;
+    }
+
+    private static AgendaSelection WholeMonth(DateTime month)
+    {
+        var first = DateOnly.FromDateTime(month);
+        var last = first.AddMonths(1).AddDays(-1);
+        return new(first, last) { WithRoughTimes = true };
     }
 }

@@ -62,14 +62,22 @@ internal static class TakingPart
                 : null;
 
         /// <summary>How many seats are left, e.g. "4 plasser igjen"; null if there is no limit.</summary>
-        public string? SeatsLeft(ActivityView activity) =>
-            activity.Profile.SignUpUrl is not null
-            || activity.Pools.IsEmpty
-            || activity.Pools.Any(pool => pool.Capacity is null)
-                ? null
-            : activity.Pools.Sum(FreeIn) is var left && left == 1
+        public string? SeatsLeft(ActivityView activity)
+        {
+            if (
+                activity.Profile.SignUpUrl is not null
+                || activity.Pools.IsEmpty
+                || activity.Pools.Any(pool => pool.Capacity is null)
+            )
+            {
+                return null;
+            }
+
+            var left = activity.Pools.Sum(FreeIn);
+            return left == 1
                 ? words["1 plass igjen", "1 plass igjen", "1 seat left"]
-            : $"{left} {words["plasser igjen", "plassar igjen", "seats left"]}";
+                : $"{left} {words["plasser igjen", "plassar igjen", "seats left"]}";
+        }
     }
 
     /// <summary>The number of seats that anybody can have. Those held for people of the organisers are not among them.</summary>
@@ -90,11 +98,18 @@ internal static class TakingPart
 
         var town = at.Centres.FirstOrDefault(centre => centre.Id == activity.Owner)?.Profile.Place;
         var place = activity.Profile.Place ?? town;
-        return !string.Equals(place, town, StringComparison.OrdinalIgnoreCase) ? place
-            : activity.Owner == here ? null
-            : place is null || at.NameOf(activity.Owner).Contains(place, StringComparison.OrdinalIgnoreCase)
-                ? at.NameOf(activity.Owner)
-            : $"{at.NameOf(activity.Owner)}, {place}";
+        if (!string.Equals(place, town, StringComparison.OrdinalIgnoreCase))
+        {
+            return place;
+        }
+
+        if (activity.Owner == here)
+        {
+            return null;
+        }
+
+        var owner = at.NameOf(activity.Owner);
+        return place is null || owner.Contains(place, StringComparison.OrdinalIgnoreCase) ? owner : $"{owner}, {place}";
     }
 
     /// <summary>A centre's name with a room and its town, e.g. "Sagatun Recovery, Storstua, Hamar".</summary>

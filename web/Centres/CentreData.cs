@@ -57,8 +57,11 @@ internal static class CentreData
     }
 
     /// <summary>Search engines read 00:00 to 00:00 as closed, and 00:00 to 23:59 as open all day.</summary>
-    private static string Closes(NetworkBackend.OpenDoors.Opening opening) =>
-        Clock(opening.Closes) is var clock && clock == "00:00" ? "23:59" : clock;
+    private static string Closes(NetworkBackend.OpenDoors.Opening opening)
+    {
+        var clock = Clock(opening.Closes);
+        return clock == "00:00" ? "23:59" : clock;
+    }
 
     private static Dictionary<string, string> Hours(string date, string opens, string closes) =>
         new()

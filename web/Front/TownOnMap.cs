@@ -57,22 +57,16 @@ internal sealed record TownOnMap(string Name, int X, int Y, bool IsOpen, bool Ha
     public static ImmutableArray<TownOnMap> All(ImmutableArray<Door> doors)
     {
         List<TownOnMap> towns = [];
-        foreach (
-            var town in doors
-                .Where(it => it.Town is not null && known.ContainsKey(it.Town))
-                .GroupBy(it => it.Town!, StringComparer.OrdinalIgnoreCase)
-                .Select(it => (Name: it.Key, At: known[it.Key], IsOpen: it.Any(door => door.CanWalkIn)))
-                .OrderByDescending(it => it.IsOpen)
-                .ThenByDescending(it => cities.Contains(it.Name))
-        )
+        var candidates = doors
+            .Where(it => it.Town is not null && known.ContainsKey(it.Town))
+            .GroupBy(it => it.Town!, StringComparer.OrdinalIgnoreCase)
+            .Select(it => (Name: it.Key, At: known[it.Key], IsOpen: it.Any(door => door.CanWalkIn)))
+            .OrderByDescending(it => it.IsOpen)
+            .ThenByDescending(it => cities.Contains(it.Name));
+        foreach (var town in candidates)
         {
             var hasRoom = !towns.Any(it => it.HasName && Math.Abs(it.Y - town.At.Y) < LineHeight);
-            if (
-                !town.IsOpen
-                && towns.Any(it =>
-                    Math.Abs(it.X - town.At.X) + Math.Abs(it.Y - town.At.Y) < LineHeight * 1.5 || it.IsNameOver(town.At)
-                )
-            )
+            if (!town.IsOpen && towns.Any(it => it.IsCloseTo(town.At) || it.IsNameOver(town.At)))
             {
                 continue; // its point would cover the name or the light beside it
             }
@@ -82,6 +76,8 @@ internal sealed record TownOnMap(string Name, int X, int Y, bool IsOpen, bool Ha
 
         return [.. towns.OrderBy(it => it.Y)];
     }
+
+    private bool IsCloseTo((int X, int Y) point) => Math.Abs(X - point.X) + Math.Abs(Y - point.Y) < LineHeight * 1.5;
 
     /// <summary>True if its name would stand on this point.</summary>
     private bool IsNameOver((int X, int Y) point) =>

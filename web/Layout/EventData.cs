@@ -33,35 +33,41 @@ internal sealed record EventData(
     public string? OnlineAt { get; init; }
 
     /// <summary>Returns the JSON-LD, with <c>&lt;</c> escaped.</summary>
-    public string Write(SiteContext at) =>
-        JsonSerializer.Serialize(
-            new Dictionary<string, object?>
+    public string Write(SiteContext at)
+    {
+        Dictionary<string, object?> properties = new()
+        {
+            ["@context"] = "https://schema.org",
+            ["@type"] = "Event",
+            ["name"] = Name,
+            ["description"] = Description,
+            ["startDate"] = NorwegianDates.Machine(Starts),
+            ["endDate"] = NorwegianDates.Machine(Ends),
+            ["url"] = Url,
+            ["eventStatus"] = $"https://schema.org/{Status}",
+            ["eventAttendanceMode"] = $"https://schema.org/{AttendanceMode}EventAttendanceMode",
+            ["location"] = (AtThePlace, Online) switch
             {
-                ["@context"] = "https://schema.org",
-                ["@type"] = "Event",
-                ["name"] = Name,
-                ["description"] = Description,
-                ["startDate"] = NorwegianDates.Machine(Starts),
-                ["endDate"] = NorwegianDates.Machine(Ends),
-                ["url"] = Url,
-                ["eventStatus"] = $"https://schema.org/{Status}",
-                ["eventAttendanceMode"] =
-                    $"https://schema.org/{(OnlineAt is null ? "Offline" : Place is null ? "Online" : "Mixed")}EventAttendanceMode",
-                ["location"] = (AtThePlace, Online) switch
-                {
-                    ({ } room, { } link) => new[] { room, link },
-                    var (room, link) => room ?? link,
-                },
-                ["organizer"] = Organisers.Select(id => new Dictionary<string, string>
-                {
-                    ["@type"] = "Organization",
-                    ["name"] = at.NameOf(id),
-                    ["url"] = $"{at.Host}{at.PageOf(id)}",
-                }),
-            }
-                .Where(it => it.Value is not null)
-                .ToDictionary()
-        );
+                ({ } room, { } link) => new[] { room, link },
+                var (room, link) => room ?? link,
+            },
+            ["organizer"] = Organisers.Select(id => new Dictionary<string, string>
+            {
+                ["@type"] = "Organization",
+                ["name"] = at.NameOf(id),
+                ["url"] = $"{at.Host}{at.PageOf(id)}",
+            }),
+        };
+        return JsonSerializer.Serialize(properties.Where(it => it.Value is not null).ToDictionary());
+    }
+
+    private string AttendanceMode =>
+        this switch
+        {
+            { OnlineAt: null } => "Offline",
+            { Place: null } => "Online",
+            _ => "Mixed",
+        };
 
     private Dictionary<string, string>? AtThePlace =>
         Place is null

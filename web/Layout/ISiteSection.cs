@@ -39,12 +39,13 @@ internal sealed record SitemapEntry(string Address, DateTimeOffset? Changed = nu
     )
         where T : class
     {
-        for (T? last = null; ; )
+        T? last = null;
+        while (true)
         {
             var found = await read(last, Batch);
-            foreach (var it in found)
+            foreach (var item in found)
             {
-                yield return entryOf(it);
+                yield return entryOf(item);
             }
 
             if (found.Length < Batch)

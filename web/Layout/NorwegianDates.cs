@@ -33,13 +33,7 @@ public static class NorwegianDates
 
     /// <summary>Returns the number of a month, by its Norwegian or English name in any case; 0 if it is none.</summary>
     public static int MonthOf(string name) =>
-        DateTime.TryParseExact(
-            $"{name} 2000",
-            "MMMM yyyy",
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.None,
-            out var english
-        )
+        ParseExact($"{name} 2000", "MMMM yyyy") is { } english
             ? english.Month
             : Array.IndexOf(months, name.ToLowerInvariant()) + 1;
 
@@ -67,21 +61,22 @@ public static class NorwegianDates
     {
         if (period.Split('/') is [var first, var last] && Read(first) is { } from && Read(last) is { } to)
         {
-            return from.Year != to.Year ? $"{Day(from, null, words)} – {Day(to, null, words)}"
-                : from.Month != to.Month ? $"{Ordinal(from, words)} {Month(from, words)} – {Day(to, null, words)}"
+            if (from.Year != to.Year)
+            {
+                return $"{Day(from, null, words)} – {Day(to, null, words)}";
+            }
+
+            return from.Month != to.Month
+                ? $"{Ordinal(from, words)} {Month(from, words)} – {Day(to, null, words)}"
                 : $"{Ordinal(from, words)}–{Day(to, null, words)}";
         }
 
-        return Read(period) is { } day ? Day(day, null, words)
-            : DateTime.TryParseExact(
-                period,
-                "yyyy-MM",
-                CultureInfo.InvariantCulture,
-                DateTimeStyles.None,
-                out var month
-            )
-                ? MonthAndYear(month, words)
-            : period;
+        if (Read(period) is { } day)
+        {
+            return Day(day, null, words);
+        }
+
+        return ParseExact(period, "yyyy-MM") is { } month ? MonthAndYear(month, words) : period;
     }
 
     /// <summary>Formats a month, e.g. "mars 2026".</summary>
@@ -131,10 +126,20 @@ public static class NorwegianDates
         var from = first.ToDateTime(default);
         var to = last.ToDateTime(default);
         var end = Day(to, today?.Year ?? to.Year, words);
-        return first == last ? end
-            : (from.Year, from.Month) == (to.Year, to.Month) ? $"{Ordinal(from, words)}–{end}"
-            : $"{Day(from, from.Year, words)} – {end}";
+        if (first == last)
+        {
+            return end;
+        }
+
+        var isSameMonth = from.Year == to.Year && from.Month == to.Month;
+        return isSameMonth ? $"{Ordinal(from, words)}–{end}" : $"{Day(from, from.Year, words)} – {end}";
     }
+
+    /// <summary>Parses a date in the invariant culture; null if it has another format.</summary>
+    internal static DateTime? ParseExact(string? text, string format) =>
+        DateTime.TryParseExact(text, format, CultureInfo.InvariantCulture, DateTimeStyles.None, out var date)
+            ? date
+            : null;
 
     /// <summary>Formats a time range within a day, e.g. "8–15.30".</summary>
     public static string Clocks(DateTimeOffset from, DateTimeOffset to, InterfaceWords words) =>
@@ -166,8 +171,5 @@ public static class NorwegianDates
 
     private static string Weekday(DateTime day, SiteWords words) => words.Of(day.DayOfWeek);
 
-    private static DateTime? Read(string text) =>
-        DateTime.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
-            ? day
-            : null;
+    private static DateTime? Read(string text) => ParseExact(text, "yyyy-MM-dd");
 }

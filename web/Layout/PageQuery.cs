@@ -94,21 +94,8 @@ public sealed record PageQuery
             Network = NetworkId.TryFrom(value("nettverk"), out var network) ? network : null,
             Member = OrganisationId.TryFrom(value("medlem"), out var member) ? member : null,
             Place = value("sted")?.Trim() is { Length: > 0 and <= 200 } place ? place : null,
-            Month =
-                DateTime.TryParseExact(
-                    value("maned"),
-                    "yyyy-MM",
-                    CultureInfo.InvariantCulture,
-                    DateTimeStyles.None,
-                    out var month
-                ) && month.Year is > 1970 and < 2200
-                    ? month
-                    : null,
-            Year =
-                int.TryParse(value("ar"), NumberStyles.None, CultureInfo.InvariantCulture, out var year)
-                && year is > 1970 and < 2200
-                    ? year
-                    : null,
+            Month = MonthOf(value("maned")),
+            Year = YearOf(value("ar")),
             Tag = value("merke")?.Trim() is { Length: > 0 and <= 200 } tag ? tag : null,
             Week = MondayOf(value("uke")),
             Sought = SoughtWords.Read(value("hva")),
@@ -124,9 +111,9 @@ public sealed record PageQuery
             BeforeConsultation = Position<ConsultationId>(value("for")),
             AfterFound =
                 value("fra")?.Split('_') is [var tier, var number]
-                && int.TryParse(tier, NumberStyles.None, CultureInfo.InvariantCulture, out var well)
+                && int.TryParse(tier, NumberStyles.None, CultureInfo.InvariantCulture, out var rank)
                 && long.TryParse(number, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var found)
-                    ? new(well, found)
+                    ? new(rank, found)
                     : null,
         };
 
@@ -168,29 +155,48 @@ public sealed record PageQuery
             .TrimEnd('&');
 
     /// <summary>Writes the week of a day as in the query string.</summary>
-    public static string NameOf(DateOnly week) =>
-        week.ToDateTime(default) is var day
-            ? string.Create(CultureInfo.InvariantCulture, $"{ISOWeek.GetYear(day)}-W{ISOWeek.GetWeekOfYear(day):00}")
-            : "";
+    public static string NameOf(DateOnly week)
+    {
+        var day = week.ToDateTime(default);
+        return string.Create(CultureInfo.InvariantCulture, $"{ISOWeek.GetYear(day)}-W{ISOWeek.GetWeekOfYear(day):00}");
+    }
+
+    private static int? YearOf(string? text)
+    {
+        var isNumber = int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var year);
+        return isNumber && year is > 1970 and < 2200 ? year : null;
+    }
+
+    private static DateTime? MonthOf(string? text) =>
+        NorwegianDates.ParseExact(text, "yyyy-MM") is { Year: > 1970 and < 2200 } month ? month : null;
 
     /// <summary>Parses a week such as <c>2027-W03</c>.</summary>
-    private static DateOnly? MondayOf(string? text) =>
-        text?.Split("-W") is [{ Length: 4 } first, { Length: 2 } second]
-        && int.TryParse(first, NumberStyles.None, CultureInfo.InvariantCulture, out var year)
-        && int.TryParse(second, NumberStyles.None, CultureInfo.InvariantCulture, out var week)
-        && year is > 1970 and < 2200
-        && week >= 1
-        && week <= ISOWeek.GetWeeksInYear(year)
-            ? DateOnly.FromDateTime(ISOWeek.ToDateTime(year, week, DayOfWeek.Monday))
-            : null;
+    private static DateOnly? MondayOf(string? text)
+    {
+        if (text?.Split("-W") is not [{ Length: 4 } first, { Length: 2 } second] || YearOf(first) is not { } year)
+        {
+            return null;
+        }
+
+        var isWeek =
+            int.TryParse(second, NumberStyles.None, CultureInfo.InvariantCulture, out var week)
+            && week >= 1
+            && week <= ISOWeek.GetWeeksInYear(year);
+        return isWeek ? DateOnly.FromDateTime(ISOWeek.ToDateTime(year, week, DayOfWeek.Monday)) : null;
+    }
 
     /// <summary>Parses a page cursor: a time in ticks, and an id.</summary>
     internal static (DateTimeOffset At, TId Id)? Position<TId>(string? text)
-        where TId : struct, IId<TId> =>
-        text?.Split('_') is [var at, var id]
-        && TId.TryFrom(id, out var of)
-        && long.TryParse(at, NumberStyles.None, CultureInfo.InvariantCulture, out var ticks)
-        && ticks <= DateTime.MaxValue.Ticks
-            ? (new(ticks, TimeSpan.Zero), of)
-            : null;
+        where TId : struct, IId<TId>
+    {
+        if (text?.Split('_') is not [var time, var idText] || !TId.TryFrom(idText, out var id))
+        {
+            return null;
+        }
+
+        var isTime =
+            long.TryParse(time, NumberStyles.None, CultureInfo.InvariantCulture, out var ticks)
+            && ticks <= DateTime.MaxValue.Ticks;
+        return isTime ? (new(ticks, TimeSpan.Zero), id) : null;
+    }
 }

@@ -43,17 +43,25 @@ public static partial class SiteFiles
     public static (byte[] Content, string MediaType)? Find(string path) =>
         files.TryGetValue(path, out var file) ? file : null;
 
-    /// <summary>Reads an embedded file. The desk's script is one file for browsers, without comments and indentation, and one for each job here.</summary>
+    /// <summary>Reads an embedded file. The desk's script is joined from its source files, without comments and indentation.</summary>
     private static byte[] Read(string name)
     {
+        if (name != "desk.js")
+        {
+            return Concatenate([$"site/{name}"]);
+        }
+
+        var parts = typeof(SiteFiles)
+            .Assembly.GetManifestResourceNames()
+            .Where(it => it.StartsWith("site/desk/", StringComparison.Ordinal))
+            .Order(StringComparer.Ordinal);
+        var script = Encoding.UTF8.GetString(Concatenate(parts));
+        return Encoding.UTF8.GetBytes(CommentsAndIndentation().Replace(script, ""));
+    }
+
+    private static byte[] Concatenate(IEnumerable<string> parts)
+    {
         var assembly = typeof(SiteFiles).Assembly;
-        IEnumerable<string> parts =
-            name != "desk.js"
-                ? [$"site/{name}"]
-                : assembly
-                    .GetManifestResourceNames()
-                    .Where(it => it.StartsWith("site/desk/", StringComparison.Ordinal))
-                    .Order(StringComparer.Ordinal);
         using MemoryStream all = new();
         foreach (var part in parts)
         {
@@ -61,9 +69,7 @@ public static partial class SiteFiles
             content.CopyTo(all);
         }
 
-        return name != "desk.js"
-            ? all.ToArray()
-            : Encoding.UTF8.GetBytes(Unread().Replace(Encoding.UTF8.GetString(all.ToArray()), ""));
+        return all.ToArray();
     }
 
     /// <summary>Comments with lines of their own, types within a line, and indentation.</summary>
@@ -71,5 +77,5 @@ public static partial class SiteFiles
         @"^[ \t]*(?:/\*(?:(?!\*/)[\s\S])*\*/|//.*)[ \t]*\n|^[ \t]+|/\*\* @type [^*]*\*/ ",
         RegexOptions.Multiline
     )]
-    private static partial Regex Unread();
+    private static partial Regex CommentsAndIndentation();
 }

@@ -57,30 +57,21 @@ internal sealed class MaterialPages(IGrainFactory grains, PageRenderer renderer)
         UpdateCursor? before = query.BeforeUpdate is { } place ? new(place.Dated, place.Id) : null;
         var found = await grains.UpdateQueries.List(Caller.Public, filter, before, PageSize + 1, cancellation);
         var page = found[..Math.Min(PageSize, found.Length)];
-        var pictures = (
-            await grains.PictureQueries.Find(
-                [.. page.Select(it => it.Update.Content.Picture).OfType<PictureId>()],
-                cancellation
-            )
-        ).ToDictionary(it => it.Id);
-        var older =
-            found.Length > PageSize && page[^1].Update is var last
-                ? string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{at.Links.Materials}?{query.WithoutPosition}{(query.Language is { } language ? $"lang={language}&" : "")}for={last.Published!.Value.UtcTicks}_{last.Id}"
-                )
-                : null;
-        return await renderer.Render<MaterialsPage>(
-            at,
-            new ShownMaterials(
-                query,
-                [
-                    .. page.Select(it =>
-                        (it, it.Update.Content.Picture is { } picture ? pictures.GetValueOrDefault(picture) : null)
-                    ),
-                ],
-                older
-            )
+        var pictureIds = page.Select(it => it.Update.Content.Picture).OfType<PictureId>();
+        var pictures = await grains.PictureQueries.Find([.. pictureIds], cancellation);
+        var picturesById = pictures.ToDictionary(it => it.Id);
+        string? older = null;
+        if (found.Length > PageSize)
+        {
+            var last = page[^1].Update;
+            var languageQuery = query.Language is { } language ? $"lang={language}&" : "";
+            var cursor = string.Create(CultureInfo.InvariantCulture, $"{last.Published!.Value.UtcTicks}_{last.Id}");
+            older = $"{at.Links.Materials}?{query.WithoutPosition}{languageQuery}for={cursor}";
+        }
+
+        var materials = page.Select(material =>
+            (material, material.Update.Content.Picture is { } picture ? picturesById.GetValueOrDefault(picture) : null)
         );
+        return await renderer.Render<MaterialsPage>(at, new ShownMaterials(query, [.. materials], older));
     }
 }

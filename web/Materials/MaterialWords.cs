@@ -78,10 +78,23 @@ internal static class MaterialWords
     /// <summary>Reads a length such as 12:30, 1:02:30 or 12 (minutes); null if it is none.</summary>
     public static int? Seconds(string text)
     {
-        var parts = text.Split(' ', 2)[0].Split(':', '.');
-        int[] numbers =
-            [.. parts.Select(it => int.TryParse(it, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number < 1000 ? number : -1)];
-        return numbers.Contains(-1) || numbers.All(it => it == 0) ? null : numbers switch
+        List<int> numbers = [];
+        foreach (var part in text.Split(' ', 2)[0].Split(':', '.'))
+        {
+            if (!int.TryParse(part, NumberStyles.None, CultureInfo.InvariantCulture, out var number) || number >= 1000)
+            {
+                return null;
+            }
+
+            numbers.Add(number);
+        }
+
+        if (numbers.All(it => it == 0))
+        {
+            return null;
+        }
+
+        return numbers switch
         {
             [var minutes] => minutes * Minute,
             [var minutes, var seconds] => (minutes * Minute) + seconds,

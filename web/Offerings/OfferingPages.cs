@@ -182,20 +182,13 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
     private async Task<ImmutableArray<Occurrence>> NextDates(AgendaSelection selection, CancellationToken cancellation)
     {
         var page = await grains.AgendaQueries.Read(selection, null, DatesShown, cancellation);
-        return page.Next is null || page.Items.Any(it => !it.IsCancelled)
-            ? page.Items
-            : page.Items.AddRange(
-                (
-                    await grains.AgendaQueries.Read(
-                        selection with
-                        {
-                            WithoutCancelled = true,
-                        },
-                        page.Next,
-                        1,
-                        cancellation
-                    )
-                ).Items
-            );
+        if (page.Next is null || page.Items.Any(it => !it.IsCancelled))
+        {
+            return page.Items;
+        }
+
+        var notCancelled = selection with { WithoutCancelled = true };
+        var resumption = await grains.AgendaQueries.Read(notCancelled, page.Next, 1, cancellation);
+        return page.Items.AddRange(resumption.Items);
     }
 }

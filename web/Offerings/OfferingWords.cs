@@ -111,11 +111,15 @@ internal static class OfferingWords
         {
             ImmutableArray<int> days = [.. time.Days.Select(it => week.IndexOf(it)).Distinct().Order()];
             string[] names = [.. days.Select(it => words.Of(week[it]))];
-            var listed = days.Length > 2 && days[^1] - days[0] == days.Length - 1 ? $"{names[0]} {words["til", "til", "to"]} {names[^1]}" : words.InARow(names);
-            var rhythm = time.OfMonth is { } of ? $"{words.Of(of)} "
-                : time.Every == 2 ? $"{words["annenhver", "annankvar", "every other"]} "
-                : days.Length == 1 ? $"{words["hver", "kvar", "every"]} "
-                : "";
+            var isRange = days.Length > 2 && days[^1] - days[0] == days.Length - 1;
+            var listed = isRange ? $"{names[0]} {words["til", "til", "to"]} {names[^1]}" : words.InARow(names);
+            var rhythm = time switch
+            {
+                { OfMonth: { } weekOfMonth } => $"{words.Of(weekOfMonth)} ",
+                { Every: 2 } => $"{words["annenhver", "annankvar", "every other"]} ",
+                _ when days.Length == 1 => $"{words["hver", "kvar", "every"]} ",
+                _ => "",
+            };
             var clocks = words["kl. ", "kl. ", ""] + NorwegianDates.Clocks(time.Starts, time.Ends, words);
             return NorwegianDates.Capital($"{rhythm}{listed}{(time.OfMonth is null ? "" : words[" i måneden", " i månaden", " of the month"])} {clocks}");
         }

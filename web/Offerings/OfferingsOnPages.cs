@@ -47,14 +47,16 @@ internal static class OfferingsOnPages
             at.Centres.FirstOrDefault(other => other.Id == offering.Owner)?.Profile.Place,
             StringComparison.OrdinalIgnoreCase
         );
-        return offering.Owner == here
-                ? (
-                    isAtHome ? place.Venue
-                    : place.Venue is { } house ? $"{house}, {town}"
-                    : town
-                )
-            : !isAtHome && place.Venue is { } venue ? $"{venue}, {town}"
-            : centre.Contains(town, StringComparison.OrdinalIgnoreCase) ? centre
-            : $"{centre}, {town}";
+        if (!isAtHome && place.Venue is { } venue)
+        {
+            return $"{venue}, {town}";
+        }
+
+        if (offering.Owner == here)
+        {
+            return isAtHome ? place.Venue : town;
+        }
+
+        return centre.Contains(town, StringComparison.OrdinalIgnoreCase) ? centre : $"{centre}, {town}";
     }
 }

@@ -79,13 +79,20 @@ internal static class DoorWords
         }
 
         /// <summary>Says when a day is open, e.g. "8–15.30" or "Stengt, julaften".</summary>
-        public string HoursOf(DoorDay day) => string.Join(", ", new[]
+        public string HoursOf(DoorDay day)
         {
-            day.IsUncertain ? words.RingFirst
-                : day.Openings.IsEmpty ? (day.Reason?.StartsWith(words.Closed, StringComparison.OrdinalIgnoreCase) == true ? null : words.Closed)
-                : string.Join($" {words.And} ", day.Openings.Select(it => FromTo(it, words))),
-            day is { Reason: { } holiday, ReasonInNynorsk: { } nynorsk } ? words[Lower(holiday), Lower(nynorsk), day.ReasonInEnglish ?? holiday] : day.Reason,
-        }.OfType<string>());
+            var hours = day switch
+            {
+                { IsUncertain: true } => words.RingFirst,
+                { Openings.IsEmpty: false } => string.Join($" {words.And} ", day.Openings.Select(it => FromTo(it, words))),
+                { Reason: { } text } when text.StartsWith(words.Closed, StringComparison.OrdinalIgnoreCase) => null,
+                _ => words.Closed,
+            };
+            var reason = day is { Reason: { } holiday, ReasonInNynorsk: { } nynorsk }
+                ? words[Lower(holiday), Lower(nynorsk), day.ReasonInEnglish ?? holiday]
+                : day.Reason;
+            return string.Join(", ", new[] { hours, reason }.OfType<string>());
+        }
 
         /// <summary>Says the announced days that differ from other weeks, e.g. "24.–26. desember: Stengt". Neighbours that say the same are one.</summary>
         public ImmutableArray<string> Exceptions(ImmutableArray<DoorDay> days, DateOnly? today = null)

@@ -10,7 +10,7 @@ namespace NetworkBackend.Web.Search;
 public sealed record FoundMember(OrganisationId Id, SharedItems Items)
 {
     /// <summary>A word that fits more names, such as "kommune", names nobody.</summary>
-    private const int Most = 2;
+    private const int MaxResults = 2;
 
     internal static async Task<ImmutableArray<FoundMember>> Named(
         string words,
@@ -24,7 +24,7 @@ public sealed record FoundMember(OrganisationId Id, SharedItems Items)
             .Partners.Where(it => $"{SiteLinks.Slug(it.Name)}-".StartsWith(beginning, StringComparison.Ordinal))
             .ToArray();
         List<FoundMember> found = [];
-        foreach (var (id, _) in named.Length <= Most ? named : [])
+        foreach (var (id, _) in named.Length <= MaxResults ? named : [])
         {
             found.Add(new(id, await SharedItems.Of(FeedId.OfMember(id), grains, at, cancellation)));
         }

@@ -87,13 +87,14 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
         var all = (isLost || !help.IsEmpty) && near is null ? await ToVisit(at, cancellation) : [];
         var page = found[..Math.Min(PageSize, found.Length)];
         var shown = await WithoutActivitiesTwice(page, cancellation);
-        var more =
-            found.Length <= PageSize
-                ? null
-                : string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{at.Links.Search}?q={UrlEncoder.Default.Encode(words)}&fra={page[^1].Place.Tier}_{page[^1].Place.Number}"
-                );
+        string? more = null;
+        if (found.Length > PageSize)
+        {
+            var last = page[^1].Place;
+            var cursor = string.Create(CultureInfo.InvariantCulture, $"{last.Tier}_{last.Number}");
+            more = $"{at.Links.Search}?q={UrlEncoder.Default.Encode(words)}&fra={cursor}";
+        }
+
         ShownResults results = new(words, shown, more, shown.IsEmpty ? await Suggestions(words, cancellation) : [])
         {
             Help = isLost ? Numbers(at.Words.Language) : help,
@@ -148,16 +149,9 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
                 .Distinct()
                 .Take(MostSuggestions),
         ];
-        var tried =
-            all.Length > 1
-                ? all
-                :
-                [
-                    .. all.SelectMany(it => Enumerable.Range(1, it.Length / 2).Select(less => $"{it[..^less]}*"))
-                        .Where(it => it.Length > 4),
-                ];
+        var candidates = all.Length > 1 ? all : all.SelectMany(PrefixesOf);
         var suggestions = ImmutableArray.CreateBuilder<string>();
-        foreach (var word in tried)
+        foreach (var word in candidates)
         {
             if (!(await Find(word, null, 1, cancellation)).IsEmpty)
             {
@@ -171,6 +165,9 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
 
         return suggestions.ToImmutable();
     }
+
+    private static IEnumerable<string> PrefixesOf(string word) =>
+        Enumerable.Range(1, word.Length / 2).Select(cut => $"{word[..^cut]}*").Where(it => it.Length > 4);
 
     private Task<ImmutableArray<FoundThing>> Find(
         string words,

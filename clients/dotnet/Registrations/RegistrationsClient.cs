@@ -28,9 +28,10 @@ public sealed class RegistrationsClient
     )
     {
         ApiRequest request = new(HttpMethod.Post, $"{PathOf(activity)}/list", new { registrations }, idempotencyKey);
-        return (
-            await _transport.SendAsync<Page<RegistrationResult>>(request, cancellationToken).ConfigureAwait(false)
-        ).Items;
+        var page = await _transport
+            .SendAsync<Page<RegistrationResult>>(request, cancellationToken)
+            .ConfigureAwait(false);
+        return page.Items;
     }
 
     public IAsyncEnumerable<Registration> ListAsync(string activity, CancellationToken cancellationToken = default) =>
