@@ -9,6 +9,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Attention;
 
+/// <summary>Stores which tasks people have seen, their language and their e-mail preferences.</summary>
 [GrainType("attention"), StatelessWorker, Reentrant]
 internal sealed class AttentionGrain(
     IReadModel readModel,
@@ -18,6 +19,8 @@ internal sealed class AttentionGrain(
     TimeProvider clock
 ) : Grain, IAttention
 {
+    private static string Never => MailFrequencyNames.Of(MailPace.Never);
+
     public async Task<ImmutableArray<string>> See(
         Caller by,
         OrganisationId organisation,
@@ -30,21 +33,18 @@ internal sealed class AttentionGrain(
             return [];
         }
 
-        var seen = (
-            await readModel.Query(
-                $"SELECT seen FROM attention WHERE person = {person.Value} AND organisation = {organisation.Value}",
-                row => row.Text("seen"),
-                cancellation
-            )
-        ).SingleOrDefault() ?? "";
-        var now = NameColumn.Write(things);
-        if (now != seen)
+        var rows = await readModel.Query(
+            $"SELECT seen FROM attention WHERE person = {person.Value} AND organisation = {organisation.Value}",
+            row => row.Text("seen"),
+            cancellation
+        );
+        var seen = rows.SingleOrDefault() ?? "";
+        var current = NameColumn.Write(things);
+        if (current != seen)
         {
             var remember = Statement.Of(
                 $"""
-                INSERT INTO attention (person, organisation, seen, pace, language, told) VALUES ({person.Value}, {organisation.Value}, {now}, {MailFrequencyNames.Of(
-                    MailPace.Never
-                )}, {""}, {""})
+                INSERT INTO attention (person, organisation, seen, pace, language, told) VALUES ({person.Value}, {organisation.Value}, {current}, {Never}, {""}, {""})
                 ON CONFLICT (person, organisation) DO UPDATE SET seen = excluded.seen
                 """
             );
@@ -54,16 +54,20 @@ internal sealed class AttentionGrain(
         return [.. things.Except(NameColumn.Read(seen))];
     }
 
-    public async Task<string?> Language(Caller by, CancellationToken cancellation) =>
-        by.Person is not { } person
-            ? null
-            : (
-                await readModel.Query(
-                    $"SELECT language FROM attention WHERE person = {person.Value} AND language <> '' ORDER BY organisation LIMIT 1",
-                    row => row.Text("language"),
-                    cancellation
-                )
-            ).FirstOrDefault();
+    public async Task<string?> Language(Caller by, CancellationToken cancellation)
+    {
+        if (by.Person is not { } person)
+        {
+            return null;
+        }
+
+        var languages = await readModel.Query(
+            $"SELECT language FROM attention WHERE person = {person.Value} AND language <> '' ORDER BY organisation LIMIT 1",
+            row => row.Text("language"),
+            cancellation
+        );
+        return languages.FirstOrDefault();
+    }
 
     public async Task ChooseLanguage(Caller by, string language, CancellationToken cancellation)
     {
@@ -78,9 +82,7 @@ internal sealed class AttentionGrain(
         var create = Statement.Of(
             $"""
             INSERT INTO attention (person, organisation, seen, pace, language, told)
-            VALUES ({person.Value}, {organisation.Value}, {""}, {MailFrequencyNames.Of(
-                MailPace.Never
-            )}, {language}, {""})
+            VALUES ({person.Value}, {organisation.Value}, {""}, {Never}, {language}, {""})
             ON CONFLICT (person, organisation) DO NOTHING
             """
         );
@@ -132,14 +134,13 @@ internal sealed class AttentionGrain(
             return AttentionRefusals.NoAddress;
         }
 
-        var waiting = await GrainFactory.WaitingQueries.List(by, organisation, null, TaskMailer.Most, cancellation);
+        var waiting = await GrainFactory.WaitingQueries.List(by, organisation, null, TaskMailer.MaxTasks, cancellation);
+        var pace = MailFrequencyNames.Of(choice.Pace);
         var told = NameColumn.Write(waiting.Succeeded ? waiting.Value.Select(it => it.Name) : []);
         var remember = Statement.Of(
             $"""
             INSERT INTO attention (person, organisation, seen, pace, address, language, told)
-            VALUES ({person.Value}, {organisation.Value}, {""}, {MailFrequencyNames.Of(
-                choice.Pace
-            )}, {choice.Address}, {choice.Language}, {told})
+            VALUES ({person.Value}, {organisation.Value}, {""}, {pace}, {choice.Address}, {choice.Language}, {told})
             ON CONFLICT (person, organisation) DO UPDATE SET pace = excluded.pace, address = excluded.address,
               language = excluded.language, told = excluded.told,
               confirmed = CASE WHEN attention.address = excluded.address THEN attention.confirmed ELSE FALSE END,
@@ -157,13 +158,11 @@ internal sealed class AttentionGrain(
     public async Task<ImmutableArray<UndeliveredMail>> Undelivered(
         ImmutableArray<RegistrationId> among,
         CancellationToken cancellation
-    ) =>
-        [
-            .. (await mails.Troubles([.. among.Select(it => it.Value)], cancellation)).Select(it => new UndeliveredMail(
-                new(it.Key),
-                it.Value
-            )),
-        ];
+    )
+    {
+        var troubles = await mails.Troubles([.. among.Select(it => it.Value)], cancellation);
+        return [.. troubles.Select(it => new UndeliveredMail(new(it.Key), it.Value))];
+    }
 
     public Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation) =>
         mails.Unheard(organiser, cancellation);

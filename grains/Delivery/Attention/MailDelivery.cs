@@ -126,18 +126,18 @@ internal sealed partial class MailDelivery(
                 return;
             }
 
-            if (await Write(mail) is not { } now)
+            if (await Write(mail) is not { } composed)
             {
                 await NotAccepted(mail, WrittenMail.Unneeded, new(MailFault.Message, "it could not be written"));
                 return;
             }
 
-            if (now.Message is not { } message)
+            if (composed.Message is not { } message)
             {
                 // A wrong clock makes each activity seem over. The message then stays for its next attempt.
                 if (!clockWatch.IsDoubted)
                 {
-                    await queue.Drop(mail, now.WhenSettled, CancellationToken.None);
+                    await queue.Drop(mail, composed.WhenSettled, CancellationToken.None);
                 }
 
                 return;
@@ -149,14 +149,17 @@ internal sealed partial class MailDelivery(
             }
             catch (MailException e)
             {
-                await NotAccepted(mail, now, e);
+                await NotAccepted(mail, composed, e);
                 return;
             }
 
             FailurePoint.Reach("before-mail-recorded");
-            (_failures, _refusals, Trouble) = (0, 0, null);
+            _failures = 0;
+            _refusals = 0;
+            Trouble = null;
             _failedSinceLastArrival.Clear();
-            _arrived[key] = written = now;
+            written = composed;
+            _arrived[key] = written;
         }
 
         if (written.ReportArrival is { } report)
@@ -211,7 +214,8 @@ internal sealed partial class MailDelivery(
 
                 if (++_refusals >= TooMany)
                 {
-                    (_refusals, _resumes) = (0, now + moment);
+                    _refusals = 0;
+                    _resumes = now + moment;
                 }
 
                 return;

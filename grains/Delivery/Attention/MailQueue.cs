@@ -68,34 +68,36 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
 
     /// <summary>The next message that is due; null if there is none. New ones come first, so that they never wait for those that fail.</summary>
     /// <param name="except">The recipients to whom something is being sent: they get their messages in order.</param>
-    public async Task<QueuedMail?> Next(IReadOnlyCollection<string> except, CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"""
-                SELECT recipient, type, at, attempts, next FROM mail WHERE next <= {clock.Now()}
-                ORDER BY attempts, next, recipient LIMIT {(except.Count + 1L) * Types}
-                """,
-                row => new QueuedMail(
-                    row.Text("recipient"),
-                    row.Text("type"),
-                    row.Time("at"),
-                    (int)row.Long("attempts"),
-                    row.Time("next")
-                ),
-                cancellation
-            )
-        ).FirstOrDefault(it => !except.Contains(it.Recipient));
+    public async Task<QueuedMail?> Next(IReadOnlyCollection<string> except, CancellationToken cancellation)
+    {
+        var due = await readModel.Query(
+            $"""
+            SELECT recipient, type, at, attempts, next FROM mail WHERE next <= {clock.Now()}
+            ORDER BY attempts, next, recipient LIMIT {(except.Count + 1L) * Types}
+            """,
+            row => new QueuedMail(
+                row.Text("recipient"),
+                row.Text("type"),
+                row.Time("at"),
+                (int)row.Long("attempts"),
+                row.Time("next")
+            ),
+            cancellation
+        );
+        return due.FirstOrDefault(it => !except.Contains(it.Recipient));
+    }
 
     /// <summary>Records an attempt before it is made. Returns false if another process makes it.</summary>
-    public Task<bool> Begin(QueuedMail mail, CancellationToken cancellation) =>
-        store.TryWrite(
+    public Task<bool> Begin(QueuedMail mail, CancellationToken cancellation)
+    {
+        long attempts = mail.Attempts;
+        var next = clock.Now() + (MailSchedule.AfterAttempts(mail.Attempts + 1) ?? MailSchedule.Longest);
+        return store.TryWrite(
             [
                 Statement.Of(
                     $"""
-                    UPDATE mail SET attempts = {mail.Attempts + 1L}, next = {clock.Now()
-                        + (MailSchedule.AfterAttempts(mail.Attempts + 1) ?? MailSchedule.Longest)}
-                    WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At} AND attempts = {(long)
-                        mail.Attempts}
+                    UPDATE mail SET attempts = {mail.Attempts + 1L}, next = {next}
+                    WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At} AND attempts = {attempts}
                     """,
                     Taken
                 ),
@@ -103,21 +105,24 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
             clock.Now(),
             cancellation
         );
+    }
 
     /// <summary>Takes back an attempt that failed for a reason that has nothing to do with the message.</summary>
-    public Task TakeBack(QueuedMail mail, CancellationToken cancellation) =>
-        store.Write(
+    public Task TakeBack(QueuedMail mail, CancellationToken cancellation)
+    {
+        long attempts = mail.Attempts;
+        return store.Write(
             [
                 Statement.Of(
                     $"""
-                    UPDATE mail SET attempts = {(long)
-                        mail.Attempts}, next = {mail.Next} WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At}
+                    UPDATE mail SET attempts = {attempts}, next = {mail.Next} WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At}
                     """
                 ),
             ],
             clock.Now(),
             cancellation
         );
+    }
 
     /// <summary>Schedules the next attempt.</summary>
     public Task TryLater(QueuedMail mail, DateTimeOffset next, CancellationToken cancellation) =>
@@ -171,13 +176,7 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
         {
             var mails = await readModel.Query(
                 Statements.In("SELECT recipient, at, next FROM mail WHERE recipient IN", some),
-                row =>
-                    (
-                        Recipient: row.Text("recipient"),
-                        Trouble: row.TimeOrNull("next") is null ? MailTrouble.Failed
-                        : row.Time("at") < clock.Now() - late ? MailTrouble.Delayed
-                        : MailTrouble.None
-                    ),
+                row => (Recipient: row.Text("recipient"), Trouble: TroubleIn(row)),
                 cancellation
             );
             troubles = troubles.AddRange(
@@ -189,6 +188,16 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
         }
 
         return troubles;
+
+        MailTrouble TroubleIn(IRow row)
+        {
+            if (row.TimeOrNull("next") is null)
+            {
+                return MailTrouble.Failed;
+            }
+
+            return row.Time("at") < clock.Now() - late ? MailTrouble.Delayed : MailTrouble.None;
+        }
     }
 
     /// <summary>
@@ -197,42 +206,48 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
     /// </summary>
     public async Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation)
     {
+        if (!post.IsOpen)
+        {
+            return [];
+        }
+
         var now = clock.Now();
-        return !post.IsOpen
-            ? []
-            : await readModel.Query(
-                $"""
-                SELECT DISTINCT a.id FROM mail m JOIN registrant r ON r.registration = m.recipient JOIN activity_row a ON a.id = r.activity
-                  JOIN activity_label l ON l.activity = a.id AND l.kind = {"any.party"} AND l.value = {organiser.Value}
-                WHERE m.type <> {ParticipantMail.LostLink} AND a.ends > {now}
-                  AND (m.next IS NULL OR (m.at < {now - late} AND (a.dated < {now
-                    + soon} OR m.type = {ParticipantMail.Reshaped})))
-                ORDER BY a.id
-                """,
-                row => new ActivityId(row.Text("id")),
-                cancellation
-            );
+        var lateBefore = now - late;
+        var soonUntil = now + soon;
+        return await readModel.Query(
+            $"""
+            SELECT DISTINCT a.id FROM mail m JOIN registrant r ON r.registration = m.recipient JOIN activity_row a ON a.id = r.activity
+              JOIN activity_label l ON l.activity = a.id AND l.kind = {"any.party"} AND l.value = {organiser.Value}
+            WHERE m.type <> {ParticipantMail.LostLink} AND a.ends > {now}
+              AND (m.next IS NULL OR (m.at < {lateBefore} AND (a.dated < {soonUntil} OR m.type = {ParticipantMail.Reshaped})))
+            ORDER BY a.id
+            """,
+            row => new ActivityId(row.Text("id")),
+            cancellation
+        );
     }
 
     /// <summary>When the oldest message that is still tried was queued; null if there is none.</summary>
-    public async Task<DateTimeOffset?> Oldest(CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"SELECT MIN(at) AS at FROM mail WHERE next IS NOT NULL",
-                row => row.TimeOrNull("at"),
-                cancellation
-            )
-        ).Single();
+    public async Task<DateTimeOffset?> Oldest(CancellationToken cancellation)
+    {
+        var oldest = await readModel.Query(
+            $"SELECT MIN(at) AS at FROM mail WHERE next IS NOT NULL",
+            row => row.TimeOrNull("at"),
+            cancellation
+        );
+        return oldest.Single();
+    }
 
     /// <summary>True if the recipient will hear of a change anyway.</summary>
-    public async Task<bool> HasNews(string recipient, string type, CancellationToken cancellation) =>
-        !(
-            await readModel.Query(
-                $"SELECT type FROM mail WHERE recipient = {recipient} AND type = {type} AND next IS NOT NULL",
-                row => row.Text("type"),
-                cancellation
-            )
-        ).IsEmpty;
+    public async Task<bool> HasNews(string recipient, string type, CancellationToken cancellation)
+    {
+        var queued = await readModel.Query(
+            $"SELECT type FROM mail WHERE recipient = {recipient} AND type = {type} AND next IS NOT NULL",
+            row => row.Text("type"),
+            cancellation
+        );
+        return !queued.IsEmpty;
+    }
 
     private static Statement Without(QueuedMail mail) =>
         Statement.Of($"DELETE FROM mail WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At}");

@@ -44,22 +44,23 @@ internal static class SignUpMail
             return false;
         }
 
-        return type == Thanks ? registration.State == RegistrationState.Attended
-            : TextOf(type) is not null
-                ? registration.State is RegistrationState.Registered or RegistrationState.Attended
-            : isToCome
-                && type switch
-                {
-                    Tomorrow => registration.State is RegistrationState.Registered or RegistrationState.Attended
-                        && activity.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full
-                        && schedule.Next.Starts > now
-                        && schedule.DaysAhead <= 1,
-                    SignedUp or Reshaped => registration.State != RegistrationState.Cancelled,
-                    Offered => registration.State == RegistrationState.Offered,
-                    Seated => registration.State == RegistrationState.Registered,
-                    Cancelled => registration.State == RegistrationState.Cancelled,
-                    _ => false,
-                };
+        return type switch
+        {
+            Thanks => registration.State == RegistrationState.Attended,
+            _ when TextOf(type) is not null => registration.State
+                is RegistrationState.Registered
+                    or RegistrationState.Attended,
+            _ when !isToCome => false,
+            Tomorrow => registration.State is RegistrationState.Registered or RegistrationState.Attended
+                && activity.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full
+                && schedule.Next.Starts > now
+                && schedule.DaysAhead <= 1,
+            SignedUp or Reshaped => registration.State != RegistrationState.Cancelled,
+            Offered => registration.State == RegistrationState.Offered,
+            Seated => registration.State == RegistrationState.Registered,
+            Cancelled => registration.State == RegistrationState.Cancelled,
+            _ => false,
+        };
     }
 
     /// <summary>Returns the subject and the text.</summary>

@@ -31,16 +31,18 @@ internal sealed class SignUpMailer(
     {
         var now = clock.Now();
         var today = Oslo.DayOf(now);
-        if (
-            Oslo.TimeOf(now).Hour < Morning
-            || (
-                await readModel.Query(
-                    $"SELECT seq FROM mail_position WHERE name = {Reminders}",
-                    row => row.Long("seq"),
-                    cancellation
-                )
-            ).Any(it => it >= today.DayNumber)
-        )
+        if (Oslo.TimeOf(now).Hour < Morning)
+        {
+            return;
+        }
+
+        long dayNumber = today.DayNumber;
+        var remindedDays = await readModel.Query(
+            $"SELECT seq FROM mail_position WHERE name = {Reminders}",
+            row => row.Long("seq"),
+            cancellation
+        );
+        if (remindedDays.Any(it => it >= dayNumber))
         {
             return;
         }
@@ -56,19 +58,18 @@ internal sealed class SignUpMailer(
         );
         await store.Write(
             [
-                .. meeting.Select(it =>
+                .. meeting.Select(activity =>
                     Statement.Of(
                         $"""
                         INSERT INTO mail (recipient, type, at, attempts, next)
-                        SELECT registration, {ParticipantMail.Tomorrow}, {now}, 0, {now} FROM registrant WHERE activity = {it.Id} AND email IS NOT NULL
+                        SELECT registration, {ParticipantMail.Tomorrow}, {now}, 0, {now} FROM registrant WHERE activity = {activity.Id} AND email IS NOT NULL
                         ON CONFLICT (recipient, type) DO UPDATE SET at = excluded.at, attempts = 0, next = excluded.next
                         """
                     )
                 ),
                 Statement.Of(
                     $"""
-                    INSERT INTO mail_position (name, seq, registration) VALUES ({Reminders}, {(long)
-                        today.DayNumber}, {""})
+                    INSERT INTO mail_position (name, seq, registration) VALUES ({Reminders}, {dayNumber}, {""})
                     ON CONFLICT (name) DO UPDATE SET seq = excluded.seq
                     """
                 ),
@@ -83,13 +84,12 @@ internal sealed class SignUpMailer(
     {
         for (var length = AtOnce; length == AtOnce; )
         {
-            var (seq, registration) = (
-                await readModel.Query(
-                    $"SELECT seq, registration FROM mail_position WHERE name = {Registrations}",
-                    row => (row.Long("seq"), row.Text("registration")),
-                    cancellation
-                )
-            ).Single();
+            var positions = await readModel.Query(
+                $"SELECT seq, registration FROM mail_position WHERE name = {Registrations}",
+                row => (row.Long("seq"), row.Text("registration")),
+                cancellation
+            );
+            var (seq, registration) = positions.Single();
             var next = await readModel.Query(
                 $"SELECT DISTINCT seq FROM registration_notice WHERE (seq, registration) > ({seq}, {registration}) ORDER BY seq LIMIT {(long)AtOnce}",
                 row => row.Long("seq"),
@@ -134,37 +134,41 @@ internal sealed class SignUpMailer(
 
         // The address and the link are read together, so that a new link never goes to the address before it.
         if (
-            activities is not [var of]
+            activities is not [var activityId]
             || await registrants.Of(id, cancellation) is not { Details.Email: { } email } who
         )
         {
             return WrittenMail.Unneeded;
         }
 
-        var days = await grains.AgendaQueries.OfActivity(of, cancellation);
+        var days = await grains.AgendaQueries.OfActivity(activityId, cancellation);
         var schedule = days.Succeeded ? new MailedSchedule(days.Value, clock.GetUtcNow()) : null;
         if (
             schedule is null
-            || await Open(of, who, cancellation) is not { } signUp
+            || await Open(activityId, who, cancellation) is not { } signUp
             || !SignUpMail.IsTrue(mail.Type, schedule, signUp.Registration)
-            || (
-                mail.Type == ParticipantMail.SignedUp
-                && await queue.HasNews(mail.Recipient, ParticipantMail.Reshaped, cancellation)
-            )
+        )
+        {
+            return WrittenMail.Unneeded;
+        }
+
+        if (
+            mail.Type == ParticipantMail.SignedUp
+            && await queue.HasNews(mail.Recipient, ParticipantMail.Reshaped, cancellation)
         )
         {
             return WrittenMail.Unneeded;
         }
 
         var message = ParticipantMail.TextOf(mail.Type) is { } hash
-            ? (await store.ReadTexts($"activity/a:{of}", [hash], cancellation)).GetValueOrDefault(hash)?.Body
+            ? (await store.ReadTexts($"activity/a:{activityId}", [hash], cancellation)).GetValueOrDefault(hash)?.Body
             : null;
         if (message is null && ParticipantMail.TextOf(mail.Type) is not null)
         {
             return WrittenMail.Unneeded;
         }
 
-        var restarted = await RestartedOffer(mail, of, signUp.Registration, cancellation);
+        var restarted = await RestartedOffer(mail, activityId, signUp.Registration, cancellation);
         if (restarted is not null)
         {
             signUp = signUp with { Registration = signUp.Registration with { OfferExpires = restarted.Until } };
@@ -189,7 +193,9 @@ internal sealed class SignUpMailer(
         return new(new($"{mail.Recipient}/{mail.Type}/{mail.At:O}", email, subject, text), [])
         {
             WhenArrived = [confirmed, .. told],
-            ReportArrival = restarted is null ? null : token => grains.Activity(of).ExtendOffer(restarted, token),
+            ReportArrival = restarted is null
+                ? null
+                : token => grains.Activity(activityId).ExtendOffer(restarted, token),
         };
     }
 
@@ -295,24 +301,22 @@ internal sealed class SignUpMailer(
         CancellationToken cancellation
     )
     {
-        var notices =
-            mail.Type != ParticipantMail.Reshaped
-                ? []
-                : await readModel.Query(
-                    $"""
-                    SELECT n.seq AS seq, n.difference AS difference
-                    FROM registrant r JOIN registration_notice n ON n.registration = r.registration
-                    WHERE r.registration = {mail.Recipient} AND n.difference IS NOT NULL AND n.seq > COALESCE(r.told_seq, 0)
-                      AND n.at <= {mail.At} AND n.seq <= (SELECT p.seq FROM mail_position p WHERE p.name = {Registrations})
-                    ORDER BY n.seq
-                    """,
-                    row =>
-                        (
-                            Seq: row.Long("seq"),
-                            Difference: JournalJson.Read<ScheduleDifference>(row.Text("difference"))
-                        ),
-                    cancellation
-                );
+        if (mail.Type != ParticipantMail.Reshaped)
+        {
+            return (ScheduleDifference.None, []);
+        }
+
+        var notices = await readModel.Query(
+            $"""
+            SELECT n.seq AS seq, n.difference AS difference
+            FROM registrant r JOIN registration_notice n ON n.registration = r.registration
+            WHERE r.registration = {mail.Recipient} AND n.difference IS NOT NULL AND n.seq > COALESCE(r.told_seq, 0)
+              AND n.at <= {mail.At} AND n.seq <= (SELECT p.seq FROM mail_position p WHERE p.name = {Registrations})
+            ORDER BY n.seq
+            """,
+            row => (Seq: row.Long("seq"), Difference: JournalJson.Read<ScheduleDifference>(row.Text("difference"))),
+            cancellation
+        );
         if (notices.IsEmpty)
         {
             return (ScheduleDifference.None, []);

@@ -24,7 +24,7 @@ internal sealed partial class TaskMailer(
     public const string Type = "tasks";
 
     /// <summary>The maximum number of tasks to read for one organisation. Further ones follow when some of these are done.</summary>
-    public const int Most = 1_000;
+    public const int MaxTasks = 1_000;
 
     private const int AtOnce = 200;
 
@@ -37,6 +37,7 @@ internal sealed partial class TaskMailer(
     /// <summary>Queues a message to everybody who has new tasks and has chosen e-mail about them.</summary>
     public async Task Queue(CancellationToken cancellation)
     {
+        var never = MailFrequencyNames.Of(MailPace.Never);
         for (ImmutableArray<Reader> page = []; ; )
         {
             var (organisation, person) = page is [.., var last]
@@ -45,9 +46,7 @@ internal sealed partial class TaskMailer(
             page = await readModel.Query(
                 $"""
                 SELECT person, organisation, pace, address, language, seen, told, mailed FROM attention a
-                WHERE pace <> {MailFrequencyNames.Of(
-                    MailPace.Never
-                )} AND (organisation, person) > ({organisation}, {person})
+                WHERE pace <> {never} AND (organisation, person) > ({organisation}, {person})
                   AND NOT EXISTS (SELECT 1 FROM mail m WHERE m.recipient = a.organisation || '/' || a.person AND m.next IS NOT NULL)
                 ORDER BY organisation, person LIMIT {(long)AtOnce}
                 """,
@@ -137,19 +136,12 @@ internal sealed partial class TaskMailer(
         }
     }
 
-    private async Task<ImmutableArray<WaitingTask>> Waiting(
-        OrganisationId organisation,
-        CancellationToken cancellation
-    ) =>
-        (
-            await grains.WaitingQueries.List(
-                new(Person: null, organisation, Role.Reader, Scopes: [], Key: null),
-                organisation,
-                null,
-                Most,
-                cancellation
-            )
-        ).Value;
+    private async Task<ImmutableArray<WaitingTask>> Waiting(OrganisationId organisation, CancellationToken cancellation)
+    {
+        Caller reader = new(Person: null, organisation, Role.Reader, Scopes: [], Key: null);
+        var tasks = await grains.WaitingQueries.List(reader, organisation, null, MaxTasks, cancellation);
+        return tasks.Value;
+    }
 
     /// <summary>Tasks that the reader has seen at the desk are not new. A moved comma is worth no e-mail to twenty centres.</summary>
     private static WaitingTask[] NewTo(Reader reader, ImmutableArray<WaitingTask> waiting)

@@ -6,10 +6,8 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Push;
 
-/// <summary>
-/// The WebSub hub: every few seconds it verifies new requests, ends expired leases, and lists the documents to distribute. Reentrant, so that no pass blocks
-/// another.
-/// </summary>
+/// <summary>The WebSub hub: every few seconds it verifies new requests, ends expired leases, and lists the documents to distribute.</summary>
+/// <remarks>Reentrant, so that no pass blocks another.</remarks>
 [GrainType("hub"), Reentrant]
 internal sealed partial class HubGrain(Subscriptions subscriptions, TimeProvider clock, ILogger<HubGrain> log)
     : PollingGrain(clock),
@@ -30,7 +28,8 @@ internal sealed partial class HubGrain(Subscriptions subscriptions, TimeProvider
             return [];
         }
 
-        (_gateway, _renewed) = (gateway, Clock.GetTimestamp());
+        _gateway = gateway;
+        _renewed = Clock.GetTimestamp();
         return await subscriptions.Due(MostTopics, cancellation);
     }
 

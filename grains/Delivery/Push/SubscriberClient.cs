@@ -73,9 +73,13 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
                         HttpCompletionOption.ResponseHeadersRead,
                         within
                     );
-                    return IsBusy(response) ? Intent.Unknown
-                        : response.IsSuccessStatusCode && await Echoes(response, challenge, within) ? Intent.Confirmed
-                        : Intent.Denied;
+                    if (IsBusy(response))
+                    {
+                        return Intent.Unknown;
+                    }
+
+                    var isConfirmed = response.IsSuccessStatusCode && await Echoes(response, challenge, within);
+                    return isConfirmed ? Intent.Confirmed : Intent.Denied;
                 },
                 turn.Token
             );

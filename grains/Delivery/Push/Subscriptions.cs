@@ -70,18 +70,14 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     {
         var id = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
         var wanted = request.Lease ?? UsualLease;
-        var lease =
-            wanted < ShortestLease ? ShortestLease
-            : wanted > LongestLease ? LongestLease
-            : wanted;
+        var leaseSeconds = (long)Math.Clamp(wanted.TotalSeconds, ShortestLease.TotalSeconds, LongestLease.TotalSeconds);
         var secret = request.Secret is null ? null : secrets.Seal(request.Secret, PurposeOf(request.Callback));
         return Write(
             cancellation,
             Statement.Of(
                 $"""
                 INSERT INTO push_request (id, topic, feed, callback, subscribes, lease, secret, next, failures)
-                VALUES ({id}, {request.Topic}, {request.Feed.Value}, {request.Callback}, {request.Subscribes}, {(long)
-                    lease.TotalSeconds}, {secret}, {clock.Now()}, 0)
+                VALUES ({id}, {request.Topic}, {request.Feed.Value}, {request.Callback}, {request.Subscribes}, {leaseSeconds}, {secret}, {clock.Now()}, 0)
                 ON CONFLICT (topic, callback) DO UPDATE SET
                   id = excluded.id, subscribes = excluded.subscribes, lease = excluded.lease, secret = excluded.secret, next = excluded.next, failures = 0
                 """
@@ -113,24 +109,9 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     {
         var now = clock.Now();
         var done = Statement.Of($"DELETE FROM push_request WHERE id = {request.Id}");
-        return request.Subscribes
-            ? Write(
-                cancellation,
-                Statement.Of(
-                    $"INSERT INTO push_topic (topic, feed, version, tag) SELECT topic, feed, {Never}, '' FROM push_request WHERE id = {request.Id} ON CONFLICT (topic) DO NOTHING"
-                ),
-                Statement.Of(
-                    $"""
-                    INSERT INTO push_subscription (id, topic, callback, server, secret, until, delivered, next, failures)
-                    SELECT id, topic, callback, {ServerOf(request.Callback)}, secret, {now
-                        + request.Lease}, NULL, {now}, 0 FROM push_request WHERE id = {request.Id}
-                    ON CONFLICT (topic, callback) DO UPDATE SET
-                      server = excluded.server, secret = excluded.secret, until = excluded.until, next = CASE WHEN push_subscription.next IS NULL THEN NULL ELSE excluded.next END
-                    """
-                ),
-                done
-            )
-            : Write(
+        if (!request.Subscribes)
+        {
+            return Write(
                 cancellation,
                 Statement.Of(
                     $"DELETE FROM push_subscription WHERE topic = {topic} AND callback = {request.Callback} AND EXISTS (SELECT 1 FROM push_request r WHERE r.id = {request.Id})"
@@ -138,6 +119,25 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
                 WithoutSubscribers(topic),
                 done
             );
+        }
+
+        var server = ServerOf(request.Callback);
+        var until = now + request.Lease;
+        return Write(
+            cancellation,
+            Statement.Of(
+                $"INSERT INTO push_topic (topic, feed, version, tag) SELECT topic, feed, {Never}, '' FROM push_request WHERE id = {request.Id} ON CONFLICT (topic) DO NOTHING"
+            ),
+            Statement.Of(
+                $"""
+                INSERT INTO push_subscription (id, topic, callback, server, secret, until, delivered, next, failures)
+                SELECT id, topic, callback, {server}, secret, {until}, NULL, {now}, 0 FROM push_request WHERE id = {request.Id}
+                ON CONFLICT (topic, callback) DO UPDATE SET
+                  server = excluded.server, secret = excluded.secret, until = excluded.until, next = CASE WHEN push_subscription.next IS NULL THEN NULL ELSE excluded.next END
+                """
+            ),
+            done
+        );
     }
 
     /// <summary>Deletes a request that was denied or could not be verified.</summary>
@@ -186,14 +186,15 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     }
 
     /// <summary>The tag of the last distributed version; null if there are no subscribers.</summary>
-    public async Task<string?> TagOf(string topic, CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"SELECT tag FROM push_topic WHERE topic = {topic}",
-                row => row.Text("tag"),
-                cancellation
-            )
-        ).FirstOrDefault();
+    public async Task<string?> TagOf(string topic, CancellationToken cancellation)
+    {
+        var tags = await readModel.Query(
+            $"SELECT tag FROM push_topic WHERE topic = {topic}",
+            row => row.Text("tag"),
+            cancellation
+        );
+        return tags.FirstOrDefault();
+    }
 
     /// <summary>The subscribers of a document with a delivery that is due.</summary>
     public Task<ImmutableArray<DueSubscriber>> DueSubscribers(string topic, CancellationToken cancellation) =>

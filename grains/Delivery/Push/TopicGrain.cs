@@ -6,7 +6,8 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Push;
 
-/// <summary>Reentrant, so that a slow subscriber does not delay the others. Deliveries run concurrently, but never twice for the same subscriber.</summary>
+/// <summary>Holds the latest version of a WebSub topic, and delivers it to the subscribers.</summary>
+/// <remarks>Reentrant, so that a slow subscriber does not delay the others. Deliveries run concurrently, but never twice for the same subscriber.</remarks>
 [GrainType("topic"), Reentrant]
 internal sealed partial class TopicGrain(
     Subscriptions subscriptions,
@@ -182,12 +183,13 @@ internal sealed partial class TopicGrain(
                     );
                     FailurePoint.Reach("before-delivery-recorded");
                     Notified(topic, delivery.Taken);
-                    diagnostics.Called(
-                        "subscriber",
-                        delivery.Taken ? "ok"
-                            : delivery.IsGone ? "gone"
-                            : "failed"
-                    );
+                    var result = delivery switch
+                    {
+                        { Taken: true } => "ok",
+                        { IsGone: true } => "gone",
+                        _ => "failed",
+                    };
+                    diagnostics.Called("subscriber", result);
                     if (delivery.IsGone)
                     {
                         await subscriptions.Leave(topic, to, CancellationToken.None);

@@ -51,14 +51,17 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
         }
 
         WaitingTask task = new(WaitingTypes.Application, profile.Name) { Network = network.Id };
-        return row.Value<MembershipState>("state") == MembershipState.Invited
-            ? task with
-            {
-                Type = WaitingTypes.Membership,
-                Version = row.Long("version"),
-                AskedBy = row.IdOrNull<OrganisationId>("inviter"),
-            }
-            : task;
+        if (row.Value<MembershipState>("state") != MembershipState.Invited)
+        {
+            return task;
+        }
+
+        return task with
+        {
+            Type = WaitingTypes.Membership,
+            Version = row.Long("version"),
+            AskedBy = row.IdOrNull<OrganisationId>("inviter"),
+        };
     }
 
     private async Task<IEnumerable<WaitingTask>> Removals(

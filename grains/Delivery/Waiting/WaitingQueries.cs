@@ -34,7 +34,7 @@ internal sealed class WaitingQueries(
     private const int AtOnce = 50;
 
     /// <summary>The maximum number of tasks of each type. Only the first import of a long feed can exceed it; the rest follows as others are done.</summary>
-    private const int Most = 1_000;
+    private const int MaxRows = 1_000;
 
     /// <summary>An activity without a date is sorted by the start of its period, which can be this long ago.</summary>
     private static readonly TimeSpan longestPeriod = TimeSpan.FromDays(366);
@@ -139,7 +139,7 @@ internal sealed class WaitingQueries(
             SELECT c.id AS id, c.profile AS profile FROM notice n JOIN consultation_row c ON c.id = n.consultation
             WHERE n.centre = {centre.Value} AND n.at > {clock.GetUtcNow() - timeToHearOfEnd}
               AND n.type IN ('response.submitted', 'response.abandoned')
-            ORDER BY n.at DESC LIMIT {(long)Most}
+            ORDER BY n.at DESC LIMIT {(long)MaxRows}
             """,
             TextOf,
             cancellation
@@ -183,13 +183,12 @@ internal sealed class WaitingQueries(
             new(Person: null, centre, Role.Editor, Scopes: [], Key: null),
             cancellation
         );
+        var coordinatesFlag = coordinates ? 1L : 0L;
         var found = await readModel.Query(
             $"""
             SELECT c.id AS id, c.profile AS profile, c.deadline AS deadline FROM consultation_row c
             WHERE c.state = 'discovered' AND c.deadline > {clock.GetUtcNow()}
-              AND (c.owner = {centre.Value} OR ({(
-                coordinates ? 1L : 0L
-            )} = 1 AND EXISTS (SELECT 1 FROM hearing_seen s WHERE s.consultation = c.id)))
+              AND (c.owner = {centre.Value} OR ({coordinatesFlag} = 1 AND EXISTS (SELECT 1 FROM hearing_seen s WHERE s.consultation = c.id)))
               AND NOT EXISTS (SELECT 1 FROM consultation_declined d WHERE d.consultation = c.id AND d.centre = {centre.Value})
             ORDER BY c.deadline, c.id LIMIT {(long)AtOnce}
             """,
@@ -238,22 +237,12 @@ internal sealed class WaitingQueries(
         return
         [
             .. invitations.Select(Invitation),
-            .. unread.Select(update =>
-                update.Update.Owner == centre
-                    ? Waits(WaitingTypes.Answered, update) with
-                    {
-                        Deadline = null,
-                    }
-                    : Waits(WaitingTypes.Corrected, update) with
-                    {
-                        Deadline = null,
-                        AskedBy = update.Update.Owner,
-                        Version = update.Update.Version,
-                    }
-            ),
-            .. from it in unpublished.SelectMany(it => it)
-            where it.Update.PublishAt is null && it.Update.Centres.All(other => other.Consent != ConsentState.Invited)
-            select Waits(it.Update.Imported is null ? WaitingTypes.Draft : WaitingTypes.HeldItem, it),
+            .. unread.Select(Unread),
+            .. from draft in unpublished.SelectMany(page => page)
+            where
+                draft.Update.PublishAt is null
+                && draft.Update.Centres.All(other => other.Consent != ConsentState.Invited)
+            select Waits(draft.Update.Imported is null ? WaitingTypes.Draft : WaitingTypes.HeldItem, draft),
         ];
 
         WaitingTask Invitation(UpdateSummary summary)
@@ -266,6 +255,22 @@ internal sealed class WaitingQueries(
                 AskedBy = update.Owner,
                 Version = update.Version,
                 UpdateTime = update.Published ?? update.Created,
+            };
+        }
+
+        WaitingTask Unread(UpdateSummary summary)
+        {
+            var update = summary.Update;
+            if (update.Owner == centre)
+            {
+                return Waits(WaitingTypes.Answered, summary) with { Deadline = null };
+            }
+
+            return Waits(WaitingTypes.Corrected, summary) with
+            {
+                Deadline = null,
+                AskedBy = update.Owner,
+                Version = update.Version,
             };
         }
 
@@ -299,7 +304,7 @@ internal sealed class WaitingQueries(
         {
             page = await read(all.LastOrDefault());
             all.AddRange(page);
-        } while (page.Length == AtOnce && all.Count < Most);
+        } while (page.Length == AtOnce && all.Count < MaxRows);
 
         return all;
     }
@@ -325,15 +330,20 @@ internal sealed class WaitingQueries(
                 cancellation
             )
         );
-        var ahead = all.Where(it => !(it.Starts <= now)).ToArray();
+        var ahead = all.Where(it => it.Starts is null || it.Starts > now).ToArray();
         return
         [
-            .. from it in ahead
-            where it.OrganisersAndMembers().Any(one => one.Id == centre && one.Consent == ConsentState.Invited)
-            select new WaitingTask(WaitingTypes.Invitation, it.Profile.Title, it.Starts, Activity: it.Id)
+            .. from activity in ahead
+            where activity.OrganisersAndMembers().Any(one => one.Id == centre && one.Consent == ConsentState.Invited)
+            select new WaitingTask(
+                WaitingTypes.Invitation,
+                activity.Profile.Title,
+                activity.Starts,
+                Activity: activity.Id
+            )
             {
-                EnglishTitle = InEnglish(it.Profile),
-                AskedBy = it.Organisers.FirstOrDefault(one => one.Consent == ConsentState.Owner)?.Id,
+                EnglishTitle = InEnglish(activity.Profile),
+                AskedBy = activity.Organisers.FirstOrDefault(one => one.Consent == ConsentState.Owner)?.Id,
             },
             .. await Calls(all.Where(it => it.LastStart > now), centre, cancellation),
             .. await Unheard(staff, centre, cancellation),
@@ -357,11 +367,11 @@ internal sealed class WaitingQueries(
             row => (Id: new ActivityId(row.Text("id")), Facts: JournalJson.Read<ActivityFacts>(row.Text("facts"))),
             cancellation
         );
-        return from it in unseen
-            where !(PlannedDays.Starts(it.Facts).LastOrDefault() <= now)
-            select new WaitingTask(WaitingTypes.Reshaped, it.Facts.Profile.Title, Activity: it.Id)
+        return from activity in unseen
+            where !(PlannedDays.Starts(activity.Facts).LastOrDefault() <= now)
+            select new WaitingTask(WaitingTypes.Reshaped, activity.Facts.Profile.Title, Activity: activity.Id)
             {
-                EnglishTitle = InEnglish(it.Facts.Profile),
+                EnglishTitle = InEnglish(activity.Facts.Profile),
             };
     }
 
@@ -374,12 +384,19 @@ internal sealed class WaitingQueries(
     {
         var unheard = await GrainFactory.Attention.Unheard(centre, cancellation);
         var all = await Task.WhenAll(unheard.Select(it => GrainFactory.Activity(it).Get(staff, cancellation)));
-        return from it in all.Select(it => it.Value).OfType<ActivityView>()
+        return from activity in all.Select(outcome => outcome.Value).OfType<ActivityView>()
             where
-                it.Organisers.Any(one => one.Id == centre && one.Consent is ConsentState.Owner or ConsentState.Accepted)
-            select new WaitingTask(WaitingTypes.Unheard, it.Profile.Title, it.Changed, Activity: it.Id)
+                activity.Organisers.Any(one =>
+                    one.Id == centre && one.Consent is ConsentState.Owner or ConsentState.Accepted
+                )
+            select new WaitingTask(
+                WaitingTypes.Unheard,
+                activity.Profile.Title,
+                activity.Changed,
+                Activity: activity.Id
+            )
             {
-                EnglishTitle = InEnglish(it.Profile),
+                EnglishTitle = InEnglish(activity.Profile),
             };
     }
 
@@ -392,31 +409,26 @@ internal sealed class WaitingQueries(
     {
         Caller editor = new(Person: null, centre, Role.Editor, Scopes: [], Key: null);
         List<WaitingTask> calls = [];
-        foreach (
-            var activity in ahead.Where(it =>
-                it.State is ActivityState.Open or ActivityState.Full && it.Pools.Any(pool => pool.Offered > 0)
-            )
-        )
+        var withOffers = ahead.Where(it =>
+            it.State is ActivityState.Open or ActivityState.Full && it.Pools.Any(pool => pool.Offered > 0)
+        );
+        foreach (var activity in withOffers)
         {
-            var offered = (
-                await GrainFactory
-                    .Activity(activity.Id)
-                    .Registrations(editor, RegistrationState.Offered, null, Most, cancellation)
-            ).Value;
-            var unreached = offered.IsDefaultOrEmpty
-                ? []
-                : (await GrainFactory.Attention.Undelivered([.. offered.Select(it => it.Id)], cancellation))
-                    .Select(it => it.Registration)
-                    .ToHashSet();
-            if (
-                !offered.IsDefaultOrEmpty
-                && offered
-                    .Where(it =>
-                        !it.IsFromBefore && (!post.IsOpen || it.Details?.Email is null || unreached.Contains(it.Id))
-                    )
-                    .Min(it => it.OfferExpires)
-                    is { } until
-            )
+            var registrations = await GrainFactory
+                .Activity(activity.Id)
+                .Registrations(editor, RegistrationState.Offered, null, MaxRows, cancellation);
+            var offered = registrations.Value;
+            if (offered.IsDefaultOrEmpty)
+            {
+                continue;
+            }
+
+            var undelivered = await GrainFactory.Attention.Undelivered([.. offered.Select(it => it.Id)], cancellation);
+            var unreached = undelivered.Select(it => it.Registration).ToHashSet();
+            var toCall = offered
+                .Where(it => !it.IsFromBefore)
+                .Where(it => !post.IsOpen || it.Details?.Email is null || unreached.Contains(it.Id));
+            if (toCall.Min(it => it.OfferExpires) is { } until)
             {
                 calls.Add(
                     new(WaitingTypes.Call, activity.Profile.Title, until, Activity: activity.Id)
@@ -448,13 +460,13 @@ internal sealed class WaitingQueries(
         );
         return
         [
-            .. from it in all
-            where it.State is OfferingState.Published or OfferingState.Paused
-            where it.IsUncheckedFor(OfferingView.DaysUntilCheck, today)
-            select TaskOf(WaitingTypes.OfferingUnchecked, it, Doubtful(it)),
-            .. from it in all
-            where it is { State: OfferingState.Published, IsHouseDeclined: true }
-            select TaskOf(WaitingTypes.RingFirst, it, it.Changed),
+            .. from offering in all
+            where offering.State is OfferingState.Published or OfferingState.Paused
+            where offering.IsUncheckedFor(OfferingView.DaysUntilCheck, today)
+            select TaskOf(WaitingTypes.OfferingUnchecked, offering, Doubtful(offering)),
+            .. from offering in all
+            where offering is { State: OfferingState.Published, IsHouseDeclined: true }
+            select TaskOf(WaitingTypes.RingFirst, offering, offering.Changed),
         ];
 
         static WaitingTask TaskOf(string type, OfferingView offering, DateTimeOffset? deadline) =>
@@ -469,10 +481,17 @@ internal sealed class WaitingQueries(
                 : null;
     }
 
-    private async Task<IEnumerable<WaitingTask>> Place(OrganisationId centre, CancellationToken cancellation) =>
-        (await GrainFactory.Centre(centre).Get(cancellation)).Value is { Closing: null } view
-            ? PlaceTasks.Of(view.Profile, (await GrainFactory.Hours(centre).Get(cancellation)).Value?.Hours)
-            : [];
+    private async Task<IEnumerable<WaitingTask>> Place(OrganisationId centre, CancellationToken cancellation)
+    {
+        var found = await GrainFactory.Centre(centre).Get(cancellation);
+        if (found.Value is not { Closing: null } view)
+        {
+            return [];
+        }
+
+        var hours = await GrainFactory.Hours(centre).Get(cancellation);
+        return PlaceTasks.Of(view.Profile, hours.Value?.Hours);
+    }
 
     /// <summary>One task for each report: to answer as its service, and to look again as its service or its owner.</summary>
     private async Task<IEnumerable<WaitingTask>> Recommendations(
@@ -489,7 +508,7 @@ internal sealed class WaitingQueries(
             WHERE ((r.service = {centre.Value} AND (r.again IS NULL OR r.again <= {today}))
                 OR (r.owner = {centre.Value} AND r.again <= {today}))
               AND (SELECT u.state = 'published' FROM update_row u WHERE u.id = r.report)
-            ORDER BY r.report LIMIT {(long)Most}
+            ORDER BY r.report LIMIT {(long)MaxRows}
             """,
             row =>
                 (
@@ -499,22 +518,15 @@ internal sealed class WaitingQueries(
                 ),
             cancellation
         );
-        return await Task.WhenAll(
-            reports
-                .Distinct()
-                .Take(AtOnce)
-                .Select(async it => new WaitingTask(
-                    it.Type,
-                    (await GrainFactory.Update(it.Id).Get(staff, cancellation))
-                        .Value?.Content.Texts.FirstOrDefault()
-                        ?.Title
-                        ?? "",
-                    Update: it.Id
-                )
-                {
-                    AskedBy = it.Owner == centre ? null : it.Owner,
-                })
-        );
+        var tasks = reports.Distinct().Take(AtOnce).Select(it => TaskOf(it.Type, it.Id, it.Owner));
+        return await Task.WhenAll(tasks);
+
+        async Task<WaitingTask> TaskOf(string type, UpdateId id, OrganisationId owner)
+        {
+            var report = await GrainFactory.Update(id).Get(staff, cancellation);
+            var title = report.Value?.Content.Texts.FirstOrDefault()?.Title ?? "";
+            return new(type, title, Update: id) { AskedBy = owner == centre ? null : owner };
+        }
     }
 
     private async Task<IEnumerable<WaitingTask>> Sources(
@@ -522,14 +534,14 @@ internal sealed class WaitingQueries(
         OrganisationId centre,
         CancellationToken cancellation
     ) =>
-        from it in (await GrainFactory.SourceQueries.List(staff, centre, null, MostSources, cancellation)).Value
-        let type = it.State switch
+        from source in (await GrainFactory.SourceQueries.List(staff, centre, null, MostSources, cancellation)).Value
+        let type = source.State switch
         {
             SourceState.Failing => WaitingTypes.Failing,
             SourceState.Silent => WaitingTypes.Silent,
-            SourceState.Stopped when it.Reason is not null => WaitingTypes.Stopped, // not stopped by the centre itself
+            SourceState.Stopped when source.Reason is not null => WaitingTypes.Stopped, // not stopped by the centre itself
             _ => null,
         }
         where type is not null
-        select new WaitingTask(type, it.Label, Source: it.Id);
+        select new WaitingTask(type, source.Label, Source: source.Id);
 }

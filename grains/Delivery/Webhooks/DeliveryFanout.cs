@@ -16,6 +16,8 @@ internal sealed class DeliveryFanout(
     TimeProvider clock
 ) : ISingleton
 {
+    private const string Pending = nameof(DeliveryState.Pending);
+
     /// <summary>The name of the stored position in the list of changes.</summary>
     public const string Changes = "changes";
 
@@ -38,16 +40,12 @@ internal sealed class DeliveryFanout(
     /// <param name="cancellation">Cancels the operation.</param>
     public async Task<bool> FanOut(long epoch, CancellationToken cancellation)
     {
-        if (
-            (
-                await readModel.Query(
-                    $"SELECT seq FROM webhook_fanout WHERE name = {Changes}",
-                    row => row.Long("seq"),
-                    cancellation
-                )
-            )
-            is not [var from]
-        )
+        var positions = await readModel.Query(
+            $"SELECT seq FROM webhook_fanout WHERE name = {Changes}",
+            row => row.Long("seq"),
+            cancellation
+        );
+        if (positions is not [var from])
         {
             // Changes from before the first webhook are not delivered. It may have been registered before this first run.
             await Write(
@@ -62,13 +60,12 @@ internal sealed class DeliveryFanout(
         }
 
         // Limits the size of the transaction, because it blocks other writers.
-        var webhooks = (
-            await readModel.Query(
-                $"SELECT COUNT(*) AS number FROM webhook_row",
-                row => row.Long("number"),
-                cancellation
-            )
-        )[0];
+        var counts = await readModel.Query(
+            $"SELECT COUNT(*) AS number FROM webhook_row",
+            row => row.Long("number"),
+            cancellation
+        );
+        var webhooks = counts[0];
         var most = Math.Clamp(RowsAtOnce / Math.Max(1, webhooks), 1, ChangesAtOnce);
         var next = await readModel.Query(
             $"SELECT seq FROM change WHERE seq > {from} ORDER BY seq LIMIT {most}",
@@ -93,9 +90,7 @@ internal sealed class DeliveryFanout(
         var unselected = Statement.Of(
             $"""
             INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, next)
-            SELECT w.id, {prefix} || c.seq, c.seq, c.type, c.resource, c.id, c.revision, c.at, c.deleted, {nameof(
-                DeliveryState.Pending
-            )}, {now}, 0, {now}
+            SELECT w.id, {prefix} || c.seq, c.seq, c.type, c.resource, c.id, c.revision, c.at, c.deleted, {Pending}, {now}, 0, {now}
             FROM change c JOIN webhook_type t ON t.type IN (c.type, {WebhookDefinition.AllTypes}) JOIN webhook_row w ON w.id = t.webhook
             WHERE c.seq > {from} AND c.seq <= {to} AND w.active = {true} AND w.since < c.seq AND w.selection IS NULL
             ON CONFLICT DO NOTHING
@@ -109,13 +104,12 @@ internal sealed class DeliveryFanout(
     /// <summary>Creates the deliveries for changes of registrations, to webhooks of the activity's organisers. Returns true if there may be more.</summary>
     public async Task<bool> FanOutSeats(long epoch, CancellationToken cancellation)
     {
-        var from = (
-            await readModel.Query(
-                $"SELECT seq FROM webhook_fanout WHERE name = {Seats}",
-                row => row.Long("seq"),
-                cancellation
-            )
-        ).FirstOrDefault();
+        var positions = await readModel.Query(
+            $"SELECT seq FROM webhook_fanout WHERE name = {Seats}",
+            row => row.Long("seq"),
+            cancellation
+        );
+        var from = positions.FirstOrDefault();
         var next = await readModel.Query(
             $"SELECT DISTINCT seq FROM registration_notice WHERE seq > {from} ORDER BY seq LIMIT {(long)ChangesAtOnce}",
             row => row.Long("seq"),
@@ -135,9 +129,7 @@ internal sealed class DeliveryFanout(
             Statement.Of(
                 $"""
                 INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, next)
-                SELECT w.id, {prefix} || n.seq || '-' || n.registration, n.seq, n.type, 'registration', n.activity || '/' || n.registration, 0, n.at, {false}, {nameof(
-                    DeliveryState.Pending
-                )}, {now}, 0, {now}
+                SELECT w.id, {prefix} || n.seq || '-' || n.registration, n.seq, n.type, 'registration', n.activity || '/' || n.registration, 0, n.at, {false}, {Pending}, {now}, 0, {now}
                 FROM registration_notice n JOIN activity_label l ON l.activity = n.activity AND l.kind IN ('centre', 'unlisted') JOIN webhook_row w ON w.organisation = l.value
                   JOIN webhook_type t ON t.webhook = w.id AND t.type IN (n.type, {WebhookDefinition.AllTypes})
                 WHERE n.seq > {from} AND n.seq <= {to} AND n.type LIKE 'registration.%' AND w.active = {true} AND w.since < n.seq AND NOT n.concealed

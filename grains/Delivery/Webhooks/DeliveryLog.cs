@@ -26,6 +26,8 @@ internal sealed class DeliveryLog(
     TimeProvider clock
 ) : ISingleton
 {
+    private const string Pending = nameof(DeliveryState.Pending);
+
     /// <summary>Concerns one revision only, so it does not supersede earlier deliveries.</summary>
     private const string RedactedType = "update.redacted";
 
@@ -43,11 +45,16 @@ internal sealed class DeliveryLog(
     /// The deliveries that are due. Only the first of each resource is included, because they are delivered in order. A deletion is the exception: it does not
     /// wait for the retries of earlier deliveries, so that receivers remove deleted content as soon as possible.
     /// </summary>
-    /// <remarks>A single one is new if possible: another that always times out would otherwise delay all others with each of its attempts.</remarks>
-    public async Task<ImmutableArray<DueDelivery>> DueOf(WebhookId webhook, int most, CancellationToken cancellation) =>
-        most == 1 && await DueOf(webhook, most, mayBeTried: false, cancellation) is { IsEmpty: false } untried
-            ? untried
-            : await DueOf(webhook, most, mayBeTried: true, cancellation);
+    /// <remarks>If only one is asked for, an untried one is preferred, so that a delivery that always times out does not delay all others.</remarks>
+    public async Task<ImmutableArray<DueDelivery>> DueOf(WebhookId webhook, int most, CancellationToken cancellation)
+    {
+        if (most == 1 && await DueOf(webhook, most, mayBeTried: false, cancellation) is { IsEmpty: false } untried)
+        {
+            return untried;
+        }
+
+        return await DueOf(webhook, most, mayBeTried: true, cancellation);
+    }
 
     private Task<ImmutableArray<DueDelivery>> DueOf(
         WebhookId webhook,
@@ -77,15 +84,12 @@ internal sealed class DeliveryLog(
     public async Task PostponeBlocked(WebhookId webhook, CancellationToken cancellation)
     {
         var now = clock.Now();
-        if (
-            !(
-                await readModel.Query(
-                    $"SELECT id FROM webhook_delivery WHERE webhook = {webhook.Value} AND next <= {now} LIMIT 1",
-                    row => row.Text("id"),
-                    cancellation
-                )
-            ).IsEmpty
-        )
+        var due = await readModel.Query(
+            $"SELECT id FROM webhook_delivery WHERE webhook = {webhook.Value} AND next <= {now} LIMIT 1",
+            row => row.Text("id"),
+            cancellation
+        );
+        if (!due.IsEmpty)
         {
             await Write(
                 cancellation,
@@ -102,14 +106,15 @@ internal sealed class DeliveryLog(
         }
     }
 
-    public async Task<WebhookHealth?> HealthOf(WebhookId webhook, CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"SELECT failing, failures, rests FROM webhook_health WHERE webhook = {webhook.Value}",
-                row => new WebhookHealth(row.Time("failing"), (int)row.Long("failures"), row.TimeOrNull("rests")),
-                cancellation
-            )
-        ).FirstOrDefault();
+    public async Task<WebhookHealth?> HealthOf(WebhookId webhook, CancellationToken cancellation)
+    {
+        var rows = await readModel.Query(
+            $"SELECT failing, failures, rests FROM webhook_health WHERE webhook = {webhook.Value}",
+            row => new WebhookHealth(row.Time("failing"), (int)row.Long("failures"), row.TimeOrNull("rests")),
+            cancellation
+        );
+        return rows.FirstOrDefault();
+    }
 
     /// <summary>Records a successful delivery.</summary>
     /// <param name="result">The result of the request.</param>
@@ -146,18 +151,20 @@ internal sealed class DeliveryLog(
         DateTimeOffset? next,
         WebhookHealth health,
         CancellationToken cancellation
-    ) =>
-        Write(
+    )
+    {
+        long failures = health.Failures;
+        return Write(
             cancellation,
             Tried(webhook, delivery, next is null ? DeliveryState.Failed : DeliveryState.Pending, result, next),
             Statement.Of(
                 $"""
-                INSERT INTO webhook_health (webhook, failing, failures, rests) VALUES ({webhook.Value}, {health.Failing}, {(long)
-                    health.Failures}, {health.Rests})
+                INSERT INTO webhook_health (webhook, failing, failures, rests) VALUES ({webhook.Value}, {health.Failing}, {failures}, {health.Rests})
                 ON CONFLICT (webhook) DO UPDATE SET failing = excluded.failing, failures = excluded.failures, rests = excluded.rests
                 """
             )
         );
+    }
 
     /// <summary>Records a test delivery and its result. If it succeeded, everything that waits is due at once.</summary>
     public async Task<DeliveryView> Tested(
@@ -201,7 +208,7 @@ internal sealed class DeliveryLog(
         await Write(
             cancellation,
             Statement.Of(
-                $"UPDATE webhook_delivery SET state = {nameof(DeliveryState.Pending)}, attempts = 0, next = {now} WHERE webhook = {webhook.Value} AND id = {id} AND seq > 0"
+                $"UPDATE webhook_delivery SET state = {Pending}, attempts = 0, next = {now} WHERE webhook = {webhook.Value} AND id = {id} AND seq > 0"
             ),
             Statement.Of(
                 $"""
@@ -212,16 +219,15 @@ internal sealed class DeliveryLog(
             ),
             Resumed(webhook)
         );
-        return (
-            await readModel.Query(
-                new Statement(
-                    $"SELECT {Columns}, next FROM webhook_delivery WHERE webhook = @p0 AND id = @p1 AND seq > 0",
-                    [webhook.Value, id]
-                ),
-                View,
-                cancellation
-            )
-        ).FirstOrDefault();
+        var rows = await readModel.Query(
+            new Statement(
+                $"SELECT {Columns}, next FROM webhook_delivery WHERE webhook = @p0 AND id = @p1 AND seq > 0",
+                [webhook.Value, id]
+            ),
+            View,
+            cancellation
+        );
+        return rows.FirstOrDefault();
     }
 
     /// <summary>Requests a replay of all changes after a position.</summary>
@@ -240,16 +246,12 @@ internal sealed class DeliveryLog(
     /// <summary>Creates the next deliveries of a requested replay. Returns false if there is none.</summary>
     public async Task<bool> ContinueReplay(WebhookId webhook, long epoch, int most, CancellationToken cancellation)
     {
-        if (
-            (
-                await readModel.Query(
-                    $"SELECT seq, until FROM webhook_replay WHERE webhook = {webhook.Value}",
-                    row => (Seq: row.Long("seq"), Until: row.Long("until")),
-                    cancellation
-                )
-            )
-            is not [var (from, until)]
-        )
+        var replays = await readModel.Query(
+            $"SELECT seq, until FROM webhook_replay WHERE webhook = {webhook.Value}",
+            row => (Seq: row.Long("seq"), Until: row.Long("until")),
+            cancellation
+        );
+        if (replays is not [var (from, until)])
         {
             return false;
         }
@@ -276,21 +278,19 @@ internal sealed class DeliveryLog(
         var to = next[^1];
         var now = clock.Now();
         var prefix = DeliveryFanout.Prefix(epoch);
-        var deliveries = await selected.Replay(webhook, from, to, prefix, cancellation)
-            ??
-            [
-                Statement.Of(
-                    $"""
-                    INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, next)
-                    SELECT {webhook.Value}, {prefix} || c.seq, c.seq, c.type, c.resource, c.id, c.revision, c.at, c.deleted, {nameof(
-                        DeliveryState.Pending
-                    )}, {now}, 0, {now}
-                    FROM change c WHERE c.seq > {from} AND c.seq <= {to}
-                      AND EXISTS (SELECT 1 FROM webhook_type t WHERE t.webhook = {webhook.Value} AND t.type IN (c.type, {WebhookDefinition.AllTypes}))
-                    ON CONFLICT (webhook, id) DO UPDATE SET state = excluded.state, attempts = 0, next = excluded.next
-                    """
-                ),
-            ];
+        var deliveries = await selected.Replay(webhook, from, to, prefix, cancellation);
+        deliveries ??=
+        [
+            Statement.Of(
+                $"""
+                INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, next)
+                SELECT {webhook.Value}, {prefix} || c.seq, c.seq, c.type, c.resource, c.id, c.revision, c.at, c.deleted, {Pending}, {now}, 0, {now}
+                FROM change c WHERE c.seq > {from} AND c.seq <= {to}
+                  AND EXISTS (SELECT 1 FROM webhook_type t WHERE t.webhook = {webhook.Value} AND t.type IN (c.type, {WebhookDefinition.AllTypes}))
+                ON CONFLICT (webhook, id) DO UPDATE SET state = excluded.state, attempts = 0, next = excluded.next
+                """
+            ),
+        ];
         await Write(
             cancellation,
             [
@@ -380,15 +380,18 @@ internal sealed class DeliveryLog(
         DeliveryState state,
         CallResult result,
         DateTimeOffset? next
-    ) =>
-        Statement.Of(
+    )
+    {
+        var attempts = delivery.Attempts + 1L;
+        long? status = result.Status;
+        return Statement.Of(
             $"""
-            UPDATE webhook_delivery SET state = {state.ToString()}, attempts = {(long)delivery.Attempts
-                + 1}, attempted = {clock.Now()}, next = {next}, status = {(long?)result.Status},
+            UPDATE webhook_delivery SET state = {state.ToString()}, attempts = {attempts}, attempted = {clock.Now()}, next = {next}, status = {status},
               error = {result.Error}, took = {(long)result.Took.TotalMilliseconds}
             WHERE webhook = {webhook.Value} AND id = {delivery.What.Id}
             """
         );
+    }
 
     private static TimeSpan Whole(TimeSpan time) => TimeSpan.FromMilliseconds((long)time.TotalMilliseconds);
 

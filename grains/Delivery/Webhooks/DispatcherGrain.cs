@@ -5,9 +5,8 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Webhooks;
 
-/// <summary>
-/// Every second, creates the deliveries for new changes, and calls the webhooks with deliveries that are due. Reentrant, so that no pass waits for a server.
-/// </summary>
+/// <summary>Every second, creates the deliveries for new changes, and calls the webhooks with deliveries that are due.</summary>
+/// <remarks>Reentrant, so that no pass waits for a server.</remarks>
 [GrainType("dispatcher"), Reentrant]
 internal sealed partial class DispatcherGrain(
     DeliveryFanout deliveries,
@@ -16,7 +15,7 @@ internal sealed partial class DispatcherGrain(
 ) : PollingGrain(clock), IDispatcherGrain
 {
     /// <summary>The maximum number of webhooks to call concurrently. Most of the time they wait for a server or in a queue.</summary>
-    private const int Most = 2000;
+    private const int MaxConcurrentCalls = 2000;
 
     private static readonly TimeSpan betweenPrunings = TimeSpan.FromHours(1);
     private readonly HashSet<string> _busy = [];
@@ -53,9 +52,9 @@ internal sealed partial class DispatcherGrain(
 
     private async Task CallAll(CancellationToken cancellation)
     {
-        while (Most - _busy.Count is > 0 and var free)
+        while (MaxConcurrentCalls - _busy.Count is > 0 and var free)
         {
-            var due = (await deliveries.Due(Most + _busy.Count, cancellation))
+            var due = (await deliveries.Due(MaxConcurrentCalls + _busy.Count, cancellation))
                 .Where(it => !_busy.Contains(it))
                 .Take(free)
                 .ToArray();

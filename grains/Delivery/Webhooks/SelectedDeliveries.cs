@@ -19,6 +19,8 @@ internal sealed class SelectedDeliveries(
     TimeProvider clock
 ) : ISingleton
 {
+    private const string Pending = nameof(DeliveryState.Pending);
+
     /// <summary>Notes the items that a selection begins with, which its receiver can have read from the list. Null changes nothing.</summary>
     public async Task<ImmutableArray<Statement>> Begin(
         WebhookId webhook,
@@ -107,7 +109,7 @@ internal sealed class SelectedDeliveries(
         }
 
         var before = await Noted(webhook.Id, items.Select(it => it.Key.Id), cancellation);
-        var now = await resources.Of(selected, cancellation);
+        var current = await resources.Of(selected, cancellation);
         if (selected.List.Feed is { } feed)
         {
             // The index of news knows what the selection had before anything was noted.
@@ -116,7 +118,7 @@ internal sealed class SelectedDeliveries(
                 updates,
                 cancellation
             );
-            now.UnionWith(inside.Select(it => ("update", it.Item.Id.Value)));
+            current.UnionWith(inside.Select(it => ("update", it.Item.Id.Value)));
             var earlier = inside
                 .Where(it => it.At < webhook.State.Registered && selected.Selection.Words is null)
                 .Select(it => it.Item);
@@ -127,7 +129,7 @@ internal sealed class SelectedDeliveries(
         }
 
         return items
-            .Select(it => new ItemChanges([.. it], before.GetValueOrDefault(it.Key), now.Contains(it.Key)))
+            .Select(it => new ItemChanges([.. it], before.GetValueOrDefault(it.Key), current.Contains(it.Key)))
             .Where(it => it.IsInside || it.WasInside is not null);
     }
 
@@ -135,18 +137,19 @@ internal sealed class SelectedDeliveries(
         WebhookId webhook,
         IEnumerable<string> ids,
         CancellationToken cancellation
-    ) =>
-        (
-            await readModel.Query(
-                Statements.In(
-                    "SELECT resource, id, inside FROM webhook_item WHERE webhook = @p0 AND id IN",
-                    ids,
-                    webhook.Value
-                ),
-                row => KeyValuePair.Create((row.Text("resource"), row.Text("id")), (bool?)row.Bool("inside")),
-                cancellation
-            )
-        ).ToDictionary();
+    )
+    {
+        var items = await readModel.Query(
+            Statements.In(
+                "SELECT resource, id, inside FROM webhook_item WHERE webhook = @p0 AND id IN",
+                ids,
+                webhook.Value
+            ),
+            row => KeyValuePair.Create((row.Text("resource"), row.Text("id")), (bool?)row.Bool("inside")),
+            cancellation
+        );
+        return items.ToDictionary();
+    }
 
     private async Task<ImmutableArray<ChangeEntry>> Changes(long after, long until, CancellationToken cancellation)
     {
@@ -166,9 +169,7 @@ internal sealed class SelectedDeliveries(
         Statement.Of(
             $"""
             INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, next)
-            SELECT {webhook.Value}, {prefix} || c.seq, c.seq, c.type, c.resource, c.id, c.revision, c.at, {change.Deleted}, {nameof(
-                DeliveryState.Pending
-            )}, {clock.Now()}, 0, {clock.Now()}
+            SELECT {webhook.Value}, {prefix} || c.seq, c.seq, c.type, c.resource, c.id, c.revision, c.at, {change.Deleted}, {Pending}, {clock.Now()}, 0, {clock.Now()}
             FROM change c WHERE c.seq = {change.Seq}
             ON CONFLICT (webhook, id) DO UPDATE SET state = excluded.state, attempts = 0, next = excluded.next, deleted = excluded.deleted WHERE {isReplay}
             """

@@ -31,12 +31,11 @@ internal sealed class SelectedResources(
         var (list, selection) = selected;
         if (list == PublicList.Agenda)
         {
-            return
-            [
-                .. (
-                    await agenda.Of(AgendaSelection.NextOfEach(selection, Oslo.DayOf(clock.GetUtcNow())), cancellation)
-                ).Resources(),
-            ];
+            var upcoming = await agenda.Of(
+                AgendaSelection.NextOfEach(selection, Oslo.DayOf(clock.GetUtcNow())),
+                cancellation
+            );
+            return [.. upcoming.Resources()];
         }
 
         if (list == PublicList.Consultations)
@@ -49,12 +48,11 @@ internal sealed class SelectedResources(
             list == PublicList.Responses
                 ? await responses.Of(selection, before: null, cancellation).ToListAsync(cancellation)
                 : [];
+        var located = await selector.Located(selection, cancellation);
         return
         [
             .. submitted.Select(it => ("consultation", it.Consultation.Value)),
-            .. (await selector.Located(selection, cancellation))
-                .SelectMany(it => it.Values)
-                .Select(it => ("centre", it)),
+            .. located.SelectMany(it => it.Values).Select(it => ("centre", it)),
         ];
     }
 }

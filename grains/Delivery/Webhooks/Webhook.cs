@@ -120,9 +120,12 @@ internal sealed record Webhook
 
     /// <summary>Replaces the secret. At most two are valid at a time. Without an overlap, as after a leak, only the new one is valid.</summary>
     public Decision<WebhookEvent> Rotate(Caller by, string secretOf, TimeSpan overlap, DateTimeOffset now) =>
-        ForEditors(by) is { } refusal ? refusal
-        : overlap > TimeSpan.Zero && FormerUntil > now ? WebhookRefusals.IsRotated
-        : new WebhookRotated(secretOf, now + overlap);
+        ForEditors(by) switch
+        {
+            { } refusal => refusal,
+            _ when overlap > TimeSpan.Zero && FormerUntil > now => WebhookRefusals.IsRotated,
+            _ => new WebhookRotated(secretOf, now + overlap),
+        };
 
     public Decision<WebhookEvent> Remove(Caller by) => ForEditors(by) is { } refusal ? refusal : new WebhookRemoved();
 
@@ -206,11 +209,14 @@ internal sealed record Webhook
         }
 
         var error = string.IsNullOrEmpty(settings.Selection) ? null : SelectedList.Read(settings.Selection).Error;
-        return error is null
-            ? null
-            : WebhookRefusals.Selection with
-            {
-                Detail = $"{error} {WebhookRefusals.Selection.Detail}",
-            };
+        if (error is null)
+        {
+            return null;
+        }
+
+        return WebhookRefusals.Selection with
+        {
+            Detail = $"{error} {WebhookRefusals.Selection.Detail}",
+        };
     }
 }

@@ -92,14 +92,13 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
                         within
                     );
                     var status = (int)response.StatusCode;
-                    return new CallResult(
-                        status,
-                        response.IsSuccessStatusCode ? null
-                            : status is >= 300 and < 400 ? "redirect"
-                            : "status",
-                        response.RetryAfter(clock),
-                        clock.GetElapsedTime(began)
-                    );
+                    var error = status switch
+                    {
+                        >= 200 and < 300 => null,
+                        >= 300 and < 400 => "redirect",
+                        _ => "status",
+                    };
+                    return new CallResult(status, error, response.RetryAfter(clock), clock.GetElapsedTime(began));
                 },
                 cancellation
             );

@@ -39,60 +39,79 @@ internal sealed class WebhookDefinition : IAggregateDefinition<Webhook, WebhookE
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<Webhook, WebhookEvent> applied) =>
         applied.After.Organisation is { } organisation ? [organisation] : [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Webhook, WebhookEvent> applied) =>
-        applied.Change is WebhookRemoved
-            ?
+    public ImmutableArray<Statement> Rows(AppliedEvent<Webhook, WebhookEvent> applied)
+    {
+        if (applied.Change is WebhookRemoved)
+        {
+            return
             [
                 Statement.Of($"DELETE FROM webhook_row WHERE id = {applied.Id}"),
                 Statement.Of($"DELETE FROM webhook_type WHERE webhook = {applied.Id}"),
-            ]
-            : [.. Row(applied), .. Types(applied), .. Notice(applied)];
+            ];
+        }
+
+        return [.. Row(applied), .. Types(applied), .. Notice(applied)];
+    }
 
     /// <summary>A webhook receives the changes after its registration, or after it was enabled again.</summary>
-    private static ImmutableArray<Statement> Row(AppliedEvent<Webhook, WebhookEvent> applied) =>
-        applied.Change is WebhookRegistered or WebhookEnabled
-            ?
+    private static ImmutableArray<Statement> Row(AppliedEvent<Webhook, WebhookEvent> applied)
+    {
+        var data = JournalJson.Write(applied.After);
+        if (applied.Change is WebhookRegistered or WebhookEnabled)
+        {
+            return
             [
                 Statement.Of(
                     $"""
                     INSERT INTO webhook_row (id, version, organisation, active, since, data)
-                    VALUES ({applied.Id}, {applied.Version}, {applied.After.Organisation?.Value}, {true}, {EventPosition.OfThisEvent}, {JournalJson.Write(
-                        applied.After
-                    )})
+                    VALUES ({applied.Id}, {applied.Version}, {applied.After.Organisation?.Value}, {true}, {EventPosition.OfThisEvent}, {data})
                     ON CONFLICT (id) DO UPDATE SET version = excluded.version, active = excluded.active, since = excluded.since, data = excluded.data
                     """
                 ),
-            ]
-            :
-            [
-                Statement.Of(
-                    $"UPDATE webhook_row SET version = {applied.Version}, active = {applied.After.IsActive}, data = {JournalJson.Write(applied.After)} WHERE id = {applied.Id}"
-                ),
             ];
+        }
 
-    private static IEnumerable<Statement> Types(AppliedEvent<Webhook, WebhookEvent> applied) =>
-        applied.Change is not (WebhookRegistered or WebhookChanged)
-            ? []
-            :
-            [
-                Statement.Of(
-                    $"UPDATE webhook_row SET selection = {applied.After.Settings!.Selection} WHERE id = {applied.Id}"
-                ),
-                Statement.Of($"DELETE FROM webhook_type WHERE webhook = {applied.Id}"),
-                .. (applied.After.Settings.Types.IsEmpty ? [AllTypes] : applied.After.Settings.Types).Select(type =>
-                    Statement.Of($"INSERT INTO webhook_type (type, webhook) VALUES ({type}, {applied.Id})")
-                ),
-            ];
+        return
+        [
+            Statement.Of(
+                $"UPDATE webhook_row SET version = {applied.Version}, active = {applied.After.IsActive}, data = {data} WHERE id = {applied.Id}"
+            ),
+        ];
+    }
 
-    private static IEnumerable<Statement> Notice(AppliedEvent<Webhook, WebhookEvent> applied) =>
-        applied is { Change: WebhookDisabled { Code: not null }, After.Organisation: { } organisation }
-            ?
-            [
-                Statement.Of(
-                    $"""
-                    INSERT INTO webhook_notice (organisation, seq, type, webhook, at) VALUES ({organisation.Value}, {EventPosition.OfThisEvent}, {"webhook.disabled"}, {applied.Id}, {applied.At})
-                    """
-                ),
-            ]
-            : [];
+    private static IEnumerable<Statement> Types(AppliedEvent<Webhook, WebhookEvent> applied)
+    {
+        if (applied.Change is not (WebhookRegistered or WebhookChanged))
+        {
+            return [];
+        }
+
+        return
+        [
+            Statement.Of(
+                $"UPDATE webhook_row SET selection = {applied.After.Settings!.Selection} WHERE id = {applied.Id}"
+            ),
+            Statement.Of($"DELETE FROM webhook_type WHERE webhook = {applied.Id}"),
+            .. (applied.After.Settings.Types.IsEmpty ? [AllTypes] : applied.After.Settings.Types).Select(type =>
+                Statement.Of($"INSERT INTO webhook_type (type, webhook) VALUES ({type}, {applied.Id})")
+            ),
+        ];
+    }
+
+    private static IEnumerable<Statement> Notice(AppliedEvent<Webhook, WebhookEvent> applied)
+    {
+        if (applied is not { Change: WebhookDisabled { Code: not null }, After.Organisation: { } organisation })
+        {
+            return [];
+        }
+
+        return
+        [
+            Statement.Of(
+                $"""
+                INSERT INTO webhook_notice (organisation, seq, type, webhook, at) VALUES ({organisation.Value}, {EventPosition.OfThisEvent}, {"webhook.disabled"}, {applied.Id}, {applied.At})
+                """
+            ),
+        ];
+    }
 }

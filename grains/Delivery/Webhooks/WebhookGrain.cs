@@ -9,7 +9,8 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Webhooks;
 
-/// <summary>Reentrant, so that it answers calls during a slow delivery. Only one delivery run is active at a time.</summary>
+/// <summary>Holds a webhook's settings, and sends its deliveries.</summary>
+/// <remarks>Reentrant, so that it answers calls during a slow delivery. Only one delivery run is active at a time.</remarks>
 [GrainType("webhook"), Reentrant]
 internal sealed partial class WebhookGrain(
     IJournal<Webhook, WebhookEvent> journal,
@@ -43,20 +44,7 @@ internal sealed partial class WebhookGrain(
     )
     {
         var exists = draft.Organisation is not { } id || await GrainFactory.HasOrganisation(id, cancellation);
-        var others =
-            draft.Organisation is null && !command.By.IsOperator
-                ? null
-                : await GrainFactory.WebhookQueries.List(
-                    command.By,
-                    draft.Organisation,
-                    null,
-                    Webhook.MostOfOne,
-                    cancellation
-                );
-        // callers who may not list may not register
-        var listed = others is { Succeeded: true }
-            ? others.Value.Where(it => it.Id != Id && it.Organisation == draft.Organisation).ToArray()
-            : [];
+        var listed = await OtherWebhooksOf(draft.Organisation, command.By, cancellation);
         var outcome = await Record(
             command,
             webhook =>
@@ -126,7 +114,7 @@ internal sealed partial class WebhookGrain(
         _isTrying = true;
         try
         {
-            WebhookNotification what = new(
+            WebhookNotification notification = new(
                 DeliveryLog.TestId(),
                 0,
                 WebhookMessage.TestType,
@@ -136,7 +124,12 @@ internal sealed partial class WebhookGrain(
                 clock.Now(),
                 false
             );
-            var tested = await deliveries.Tested(Id, what, await Call(what, isDoubtful: true), cancellation);
+            var tested = await deliveries.Tested(
+                Id,
+                notification,
+                await Call(notification, isDoubtful: true),
+                cancellation
+            );
             _ = Deliver(CancellationToken.None);
             return tested;
         }
@@ -148,7 +141,7 @@ internal sealed partial class WebhookGrain(
 
     public async Task<Outcome<DeliveryView>> Replay(Caller by, string message, CancellationToken cancellation)
     {
-        if (MayReplay(by) is { } refusal)
+        if (CannotReplay(by) is { } refusal)
         {
             return refusal;
         }
@@ -164,7 +157,7 @@ internal sealed partial class WebhookGrain(
 
     public async Task<Outcome<WebhookView>> ReplaySince(Caller by, long seq, CancellationToken cancellation)
     {
-        if (MayReplay(by) is { } refusal)
+        if (CannotReplay(by) is { } refusal)
         {
             return refusal;
         }
@@ -195,16 +188,12 @@ internal sealed partial class WebhookGrain(
 
         var pause = await PausedUntil(cancellation);
         var page = await deliveries.Page(Id, state, after, limit, cancellation);
-        return page.Select(delivery =>
-                delivery with
-                {
-                    Next =
-                        !Journal.Durable.State.IsActive ? null
-                        : delivery.Next < pause ? pause
-                        : delivery.Next,
-                }
-            )
-            .ToImmutableArray();
+        if (!Journal.Durable.State.IsActive)
+        {
+            return page.Select(it => it with { Next = null }).ToImmutableArray();
+        }
+
+        return page.Select(it => it.Next < pause ? it with { Next = pause } : it).ToImmutableArray();
     }
 
     /// <summary>Never throws, because the dispatcher tries again.</summary>
@@ -230,6 +219,18 @@ internal sealed partial class WebhookGrain(
         {
             _isDelivering = false;
         }
+    }
+
+    /// <summary>Empty for a caller who may not list them, and who then may not register one either.</summary>
+    private async Task<WebhookView[]> OtherWebhooksOf(OrganisationId? owner, Caller by, CancellationToken cancellation)
+    {
+        if (owner is null && !by.IsOperator)
+        {
+            return [];
+        }
+
+        var all = await GrainFactory.WebhookQueries.List(by, owner, after: null, Webhook.MostOfOne, cancellation);
+        return all.Succeeded ? [.. all.Value.Where(it => it.Id != Id && it.Organisation == owner)] : [];
     }
 
     /// <summary>Returns true if there may be more deliveries to send now.</summary>
@@ -305,10 +306,12 @@ internal sealed partial class WebhookGrain(
         // The time alone would count this server's own downtime.
         var hasFailedForLong =
             now - health.Failing >= RetrySchedule.LongestFailing && health.Failures >= RetrySchedule.MostAttempts;
-        var code =
-            result.IsGone ? WebhookRefusals.GoneCode
-            : (wait is null || result.IsAway) && hasFailedForLong ? WebhookRefusals.FailingCode
-            : null;
+        var code = result switch
+        {
+            { IsGone: true } => WebhookRefusals.GoneCode,
+            _ when (wait is null || result.IsAway) && hasFailedForLong => WebhookRefusals.FailingCode,
+            _ => null,
+        };
         if (code is not null)
         {
             Command command = new(Caller.System, $"webhook:{Id}:{code}@{Journal.Durable.Version}", "");
@@ -349,7 +352,7 @@ internal sealed partial class WebhookGrain(
             ? until
             : null;
 
-    private Refusal? MayReplay(Caller by)
+    private Refusal? CannotReplay(Caller by)
     {
         ForgetIfUnknown();
         return Journal.Durable.State.ForEditors(by)

@@ -5,6 +5,8 @@ namespace NetworkBackend.Webhooks;
 /// <summary>Tells receivers after a restore that they must copy everything again, whichever types they have chosen.</summary>
 internal static class WebhookResync
 {
+    private const string Pending = nameof(DeliveryState.Pending);
+
     public const string Type = "webhook.resync";
 
     /// <summary>A disabled webhook gets the message when it is enabled. Repeating this adds nothing.</summary>
@@ -12,9 +14,7 @@ internal static class WebhookResync
         Statement.Of(
             $"""
             INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, next)
-            SELECT id, {$"resync-{epoch}"}, 0, {Type}, 'webhook', id, version, {now}, FALSE, {nameof(
-                DeliveryState.Pending
-            )}, {now}, 0, {now}
+            SELECT id, {$"resync-{epoch}"}, 0, {Type}, 'webhook', id, version, {now}, FALSE, {Pending}, {now}, 0, {now}
             FROM webhook_row WHERE TRUE ON CONFLICT DO NOTHING
             """
         );

@@ -8,6 +8,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Attention.MailedLinks;
 
+/// <summary>Handles the single-use links that leaders get by e-mail.</summary>
 [GrainType("mailed-links"), StatelessWorker, Reentrant]
 internal sealed class MailedLinksGrain(StaffMailboxes mailboxes, IMailSender post, TimeProvider clock)
     : Grain,

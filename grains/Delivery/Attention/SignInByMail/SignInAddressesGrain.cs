@@ -11,6 +11,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Attention.SignInByMail;
 
+/// <summary>Manages the e-mail addresses with which staff sign in.</summary>
 [GrainType("sign-in-addresses"), StatelessWorker, Reentrant]
 internal sealed class SignInAddressesGrain(
     SignInMailboxes mailboxes,

@@ -9,6 +9,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Attention.SignInByMail;
 
+/// <summary>Mails sign-in links to sign-in addresses.</summary>
 [GrainType("sign-in-mail"), StatelessWorker, Reentrant]
 internal sealed class SignInMailGrain(SignInMailboxes mailboxes, MailSignInPolicy policy, TimeProvider clock)
     : Grain,

@@ -87,12 +87,13 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
         var now = clock.Now();
         foreach (var mailbox in await Read(Due, [now - MailedLink.Lifetime, SignInMailer.Replacement], cancellation))
         {
+            var delete = Statement.Of(
+                $"DELETE FROM sign_in_address WHERE id = {mailbox.Id.Value} AND state = 'pending'"
+            );
             var step =
                 mailbox.State == SignInAddressState.Replaced
                     ? MailQueue.Add(mailbox.Id.Value, SignInMailer.Replacement, now)
-                    : Statement.Of(
-                        $"DELETE FROM sign_in_address WHERE id = {mailbox.Id.Value} AND state = 'pending'"
-                    ) with
+                    : delete with
                     {
                         Erases = true,
                     };
@@ -127,13 +128,14 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
             Mails = JournalJson.Read<ImmutableArray<CountedMail>>(row.Text("mails")),
         };
 
-    private static RequestedLink? LinkIn(IRow row) =>
-        row.IdOrNull<KeyId>("link") is { } key
-            ? new(
-                key,
-                row.Time("link_requested"),
-                row.TextOrNull("link_page"),
-                IsSpent: row.TimeOrNull("link_spent") is not null
-            )
-            : null;
+    private static RequestedLink? LinkIn(IRow row)
+    {
+        if (row.IdOrNull<KeyId>("link") is not { } key)
+        {
+            return null;
+        }
+
+        var isSpent = row.TimeOrNull("link_spent") is not null;
+        return new(key, row.Time("link_requested"), row.TextOrNull("link_page"), isSpent);
+    }
 }
