@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
@@ -17,7 +16,7 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
 
     private JointResponse Response => text.Response;
 
-    private Refusal? CannotWork => text.NotOpenTo(by, now);
+    private WorkContext Work => field ??= text.WorkBy(by, now);
 
     /// <param name="coordinates">True if the caller edits for a centre that coordinates the national network.</param>
     public ImmutableArray<ConsultationAction> OnConsultation(bool coordinates) =>
@@ -26,13 +25,13 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
     public ImmutableArray<ResponseAction> OnResponse() => [.. Enum.GetValues<ResponseAction>().Where(Allows)];
 
     public IEnumerable<int> WritableSections() =>
-        Response.Sections.Where(it => Response.CannotWrite(by, it, CannotWork) is null).Select(it => it.Number);
+        Response.Sections.Where(it => Response.CannotWrite(Work, it) is null).Select(it => it.Number);
 
     public IEnumerable<int> OwnSections() =>
         Response.Sections.Where(it => Response.ForContributor(by, it) is null).Select(it => it.Number);
 
     public bool CanConfirm(PlacedFinding finding) =>
-        !Response.Confirmed.Contains(finding.Finding.Id) && Response.CannotConfirm(by, finding, CannotWork) is null;
+        !Response.Confirmed.Contains(finding.Finding.Id) && Response.CannotConfirm(Work, finding) is null;
 
     private bool Allows(ConsultationAction action, bool coordinates) =>
         action switch
@@ -52,25 +51,18 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
         action switch
         {
             ResponseAction.WriteSection => WritableSections().Any(),
-            ResponseAction.AddSection => Response.CannotWrite(by, section: null, CannotWork) is null,
-            ResponseAction.ArrangeSections => Response.CannotArrange(by, CannotWork) is null,
-            ResponseAction.Discuss => CanDiscuss(text.Plan),
+            ResponseAction.AddSection => Response.CannotWrite(Work, section: null) is null,
+            ResponseAction.ArrangeSections => Response.CannotArrange(Work) is null,
+            ResponseAction.Discuss => CanDiscuss(Work),
             ResponseAction.DecideAmendment => Response.OpenAmendments.DistinctBy(it => it.Section).Any(CanDecide),
-            ResponseAction.RenewAmendment => !Response.OpenAmendments.IsEmpty && CanDiscuss(Planning.Unlimited),
+            ResponseAction.RenewAmendment => !Response.OpenAmendments.IsEmpty && CanDiscuss(Work.WithoutTimeLimits()),
             ResponseAction.ConfirmFinding => Response.Shown(by).Any(CanConfirm),
-            ResponseAction.Freeze => HasEffect(Response.Freeze(by, CannotWork)),
+            ResponseAction.Freeze => HasEffect(Response.Freeze(Work)),
             ResponseAction.BeginSigning => CanAsk(),
-            ResponseAction.GiveVerdict => Response.CannotJudge(
-                by,
-                by.Organisation ?? Response.Lead,
-                text.Plan,
-                CannotWork,
-                now
-            )
-                is null,
+            ResponseAction.GiveVerdict => Response.CannotJudge(Work, by.Organisation ?? Response.Lead) is null,
 
             // These two would reveal whether hidden verdicts reach the quorum.
-            ResponseAction.EndSigning => Response.ShowsVerdicts && HasEffect(Response.EndSigning(by, CannotWork, now)),
+            ResponseAction.EndSigning => Response.ShowsVerdicts && HasEffect(Response.EndSigning(Work)),
             ResponseAction.Submit => Response.ShowsVerdicts && text.CannotSubmit(by, now) is null,
 
             ResponseAction.ConfirmSending => Response.FinalFile is { Facts.IsUnsent: true }
@@ -79,7 +71,7 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
             ResponseAction.Reopen => HasEffect(text.Reopen(by, AnyReason, AnyReason, now)),
             ResponseAction.Abandon => HasEffect(Response.Abandon(by, AnyReason, AnyReason)),
             ResponseAction.ChangeSubmission => Response.CannotChangeSubmission(by) is null,
-            ResponseAction.AddParty => Response.AddParty(by, Response.Lead, text.Plan, CannotWork, now).Refusal is null,
+            ResponseAction.AddParty => Response.AddParty(Work, Response.Lead).Refusal is null,
             ResponseAction.HandOver => Response.Centres.Length > 1 && Response.CannotChangeParties(by) is null,
             ResponseAction.ChooseSpeakers => Response.ChooseSpeakers(by, []).Refusal is null,
             ResponseAction.Leave => by.Organisation is { } party && Response.CannotLeave(by, party) is null,
@@ -87,20 +79,20 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
             _ => false,
         };
 
-    private bool CanDiscuss(ConsultationPlan plan) => Response.CannotDiscuss(by, plan, CannotWork, now) is null;
+    private bool CanDiscuss(WorkContext work) => Response.CannotDiscuss(work) is null;
 
     /// <summary>A person confirms open findings on the way, which a program cannot.</summary>
     private bool CanAsk()
     {
         var needsPerson = !JointResponse.MayConfirmFindings(by) && Response.CannotAskUnreviewed() is not null;
-        return !needsPerson && HasEffect(Response.BeginSigning(by, text.Plan, CannotWork, now));
+        return !needsPerson && HasEffect(Response.BeginSigning(Work));
     }
 
-    private bool CanDecide(OpenAmendment amendment) => Response.CannotDecide(by, amendment.Id, CannotWork) is null;
+    private bool CanDecide(OpenAmendment amendment) => Response.CannotDecide(Work, amendment.Id) is null;
 
     private bool CanBegin(bool coordinates)
     {
-        var opening = text.Open(by, now, coordinates);
+        var opening = text.Open(by, now, ConsultationContext.None with { Coordinates = coordinates });
         return (opening.Refusal ?? Response.CannotBegin(by, text.With(opening.Events), coordinates, now)) is null;
     }
 
@@ -113,7 +105,8 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
         }
 
         var anotherRule = text.Rule == PlanRule.Usual ? Planning.ByHand : PlanRule.Usual;
-        return HasEffect(text.Change(by, basedOn: null, ConsultationChange.None with { Rule = anotherRule }, now));
+        var change = ConsultationChange.None with { Rule = anotherRule };
+        return HasEffect(text.Change(by, basedOn: null, change, now, ConsultationContext.None));
     }
 
     private static bool HasEffect(Decision<ConsultationEvent> decision) => !decision.Events.IsEmpty;

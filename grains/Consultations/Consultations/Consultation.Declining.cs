@@ -12,19 +12,28 @@ internal sealed partial record Consultation
     public ImmutableArray<OrganisationId> Declined { get; init; } = [];
 
     public Decision<ConsultationEvent> Decline(Caller by, OrganisationId centre) =>
-        ForCentre(by, centre) is { } refusal ? refusal
-        : Declined.Contains(centre) ? Decision.AlreadySo
-        : State == ConsultationState.Closed ? ConsultationRefusals.IsClosed
-        : new ConsultationDeclined(centre);
+        ForCentre(by, centre) switch
+        {
+            { } refusal => refusal,
+            _ when Declined.Contains(centre) => Decision.AlreadySo,
+            _ when State == ConsultationState.Closed => ConsultationRefusals.IsClosed,
+            _ => new ConsultationDeclined(centre),
+        };
 
     public Decision<ConsultationEvent> Reconsider(Caller by, OrganisationId centre) =>
-        ForCentre(by, centre) is { } refusal ? refusal
-        : Declined.Contains(centre) ? new ConsultationReconsidered(centre)
-        : Decision.AlreadySo;
+        ForCentre(by, centre) switch
+        {
+            { } refusal => refusal,
+            _ when Declined.Contains(centre) => new ConsultationReconsidered(centre),
+            _ => Decision.AlreadySo,
+        };
 
     private Refusal? ForCentre(Caller by, OrganisationId centre) =>
-        State == ConsultationState.Unknown ? ConsultationRefusals.NotFound
-        : by.MayEditFor(centre) ? null
-        : by.Organisation == centre ? CommonRefusals.NotAnEditor
-        : ConsultationRefusals.NotYourCentre;
+        State switch
+        {
+            ConsultationState.Unknown => ConsultationRefusals.NotFound,
+            _ when by.MayEditFor(centre) => null,
+            _ when by.Organisation == centre => CommonRefusals.NotAnEditor,
+            _ => ConsultationRefusals.NotYourCentre,
+        };
 }

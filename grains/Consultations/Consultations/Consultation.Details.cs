@@ -1,4 +1,5 @@
 using NetworkBackend.Callers;
+using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
@@ -25,7 +26,7 @@ internal sealed partial record Consultation
             return ConsultationRefusals.Exists;
         }
 
-        if ((ForOwner(by, request.Owner) ?? context.Check()) is { } refusal)
+        if ((ForOwner(by, request.Owner) ?? context.CheckCentres()) is { } refusal)
         {
             return refusal;
         }
@@ -36,30 +37,32 @@ internal sealed partial record Consultation
         }
 
         var details = DetailsOf(request);
-        if ((Check(details) ?? CheckTime(by, details.ReadyBy, now)) is { } invalid)
+        if ((Check(details) ?? CheckTime(by, details.ReadyBy, now) ?? context.CheckNetwork()) is { } invalid)
         {
             return invalid;
         }
 
-        return new ConsultationDiscovered(
+        Decision<ConsultationEvent> decision = new ConsultationDiscovered(
             request.Owner,
             details.Profile,
             details.Deadline,
             details.Rule,
             LeftToOperator: details.ReadyBy <= now
         );
+        return decision.UnlessClosed(context.ClosedCentres, _ => context.ClosedCentres);
     }
 
     /// <param name="basedOn">The revision that the change is based on; null for any.</param>
-    /// <param name="change">The requested change.</param>
-    /// <param name="coordinates">True if the caller edits for a centre that coordinates the national network.</param>
     public Decision<ConsultationEvent> Change(
         Caller by,
         long? basedOn,
         ConsultationChange change,
         DateTimeOffset now,
-        bool coordinates = false
-    ) => ChangeDetails(by, basedOn, change, now, coordinates).Then(events => With(events).ResumeIfLater(Plan, now));
+        ConsultationContext context
+    ) =>
+        ChangeDetails(by, basedOn, change, now, context.Coordinates)
+            .Then(events => With(events).ResumeIfLater(Plan, now))
+            .Unless(context.CheckNetwork());
 
     private Decision<ConsultationEvent> ResumeIfLater(ConsultationPlan before, DateTimeOffset now)
     {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
@@ -25,8 +26,9 @@ internal sealed partial record Consultation
     /// <param name="texts">
     /// The hashes of all texts that it concerns. For the headline, that is the submitted file.
     /// </param>
-    public Decision<ConsultationEvent> Redact(Caller by, ResponseRedaction redaction, ImmutableArray<string> texts) =>
-        Response.CannotRedact(by) switch
+    public Decision<ConsultationEvent> Redact(Caller by, ResponseRedaction redaction, ImmutableArray<string> texts)
+    {
+        Decision<ConsultationEvent> decision = Response.CannotRedact(by) switch
         {
             { } refusal => refusal,
             _ when redaction.Part != ResponsePart.Title => Response.Redact(by, redaction, texts),
@@ -34,6 +36,8 @@ internal sealed partial record Consultation
             _ when Response.State != ResponseState.Submitted => ConsultationRefusals.TextStillStands,
             _ => EraseTitle(texts.RemoveAll(Response.Redacted.Contains), redaction.Reason),
         };
+        return decision.Unless(CommandTextFields.RedactionReason.Check(redaction.Reason));
+    }
 
     /// <summary>
     /// A restore can repeat this on an op-ed that is not printed yet, which then needs a new headline.

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
 
@@ -36,6 +37,10 @@ internal sealed partial record Consultation
     /// <summary>A newspaper wants a text that has not been published, so until then an op-ed does not exist for others.</summary>
     public bool IsHiddenFrom(Caller by) =>
         IsOpEd && Response.State != ResponseState.Submitted && !Parties.Any(by.MayReadFor);
+
+    /// <summary>Decides an outsider's command on a hidden op-ed as if nothing had its id, so that no refusal reveals it.</summary>
+    public static Decision<ConsultationEvent> RefuseAsUnknown(Func<Consultation, Decision<ConsultationEvent>> decide) =>
+        decide(None).Unless(ConsultationRefusals.NotFound);
 
     /// <summary>The rule for work that begins now.</summary>
     public PlanRule FittedRule(DateTimeOffset now) => IsOpEd ? Rule : Planning.Fitted(ReadyBy, Rule, now);

@@ -21,10 +21,17 @@ internal sealed partial record Consultation
     [JsonIgnore]
     public OrganisationId Responsible => Response.IsBegun ? Response.Lead : Owner;
 
-    public Decision<ConsultationEvent> RemoveNetwork(NetworkId network, string reasonHash) =>
-        RemovedFrom.Has(network) ? Decision.AlreadySo
-        : Profile.Network != network ? NetworkRefusals.NoSuchItem
-        : new ConsultationNetworkRemoved(network, reasonHash);
+    public Decision<ConsultationEvent> RemoveNetwork(NetworkId network, string reasonHash)
+    {
+        if (RemovedFrom.Has(network))
+        {
+            return Decision.AlreadySo;
+        }
+
+        return Profile.Network != network
+            ? NetworkRefusals.NoSuchItem
+            : new ConsultationNetworkRemoved(network, reasonHash);
+    }
 
     public Decision<ConsultationEvent> AcknowledgeRemoval(Caller by, NetworkId network, string stream) =>
         ForManager(by)

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
+using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
@@ -39,11 +40,12 @@ internal sealed partial record Consultation
     /// <summary>The time of the next automatic change; null if none is due.</summary>
     [JsonIgnore]
     public DateTimeOffset? NextDue =>
-        State == ConsultationState.Unknown ? null : Steps(null).Select(it => (DateTimeOffset?)it.At).Min();
+        State == ConsultationState.Unknown ? null : Steps(now: null).Select(it => (DateTimeOffset?)it.At).Min();
 
     /// <summary>Opens it for a response. One that was closed by hand can be opened again, unless the centres have answered.</summary>
-    public Decision<ConsultationEvent> Open(Caller by, DateTimeOffset now, bool coordinates = false) =>
-        (ForManager(by, coordinates), State) switch
+    public Decision<ConsultationEvent> Open(Caller by, DateTimeOffset now, ConsultationContext context)
+    {
+        Decision<ConsultationEvent> decision = (ForManager(by, context.Coordinates), State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ConsultationState.Open) => Decision.AlreadySo,
@@ -52,23 +54,32 @@ internal sealed partial record Consultation
             _ when IsLate(now) && !by.IsOperator => ConsultationRefusals.DeadlinePassed,
             _ => new ConsultationOpened(),
         };
+        return decision.UnlessClosed(context.ClosedCentres, _ => context.ClosedCentres);
+    }
 
     public Decision<ConsultationEvent> BeginResponse(
         Caller by,
         NewResponse response,
-        ConsultationContext facts,
+        ConsultationContext context,
         ImmutableArray<Section> sections,
         DateTimeOffset now
-    ) =>
-        (response.OpensConsultation ? Open(by, now, facts.Coordinates) : Decision.AlreadySo)
+    )
+    {
+        // The network and the closed centres are checked last, for all steps together.
+        var stepContext = ConsultationContext.None with { Coordinates = context.Coordinates };
+        var opening = response.OpensConsultation ? Open(by, now, stepContext) : Decision.AlreadySo;
+        return opening
             .Then(events =>
                 response.Change is { } change
-                    ? With(events).Change(by, null, change, now, facts.Coordinates)
+                    ? With(events).Change(by, basedOn: null, change, now, stepContext)
                     : Decision.AlreadySo
             )
-            .Then(events => Response.Begin(by, With(events), response, facts, sections, now))
+            .Then(events => Response.Begin(by, With(events), response, context, sections, now))
             .Then(events => response.Asks ? With(events).Response.AskAtOnce(by, response, now) : Decision.AlreadySo)
-            .Unless(SectionTextFields.All.CheckEach(response.Sections, []));
+            .Unless(SectionTextFields.All.CheckEach(response.Sections, []))
+            .Unless(context.CheckNetwork())
+            .UnlessClosed(context.ClosedCentres, _ => context.ClosedCentres);
+    }
 
     public Decision<ConsultationEvent> Close(Caller by) =>
         (ForManager(by), State) switch
@@ -76,7 +87,7 @@ internal sealed partial record Consultation
             ({ } refusal, _) => refusal,
             (_, ConsultationState.Closed) => Decision.AlreadySo,
             _ when Response.IsUnderWay => ConsultationRefusals.ResponseUnderWay,
-            _ => new ConsultationClosed(false),
+            _ => new ConsultationClosed(AtDeadline: false),
         };
 
     /// <summary>
@@ -114,17 +125,19 @@ internal sealed partial record Consultation
         ImmutableArray<ConsultationEvent> replanned = needsSchedule
             ? [new ConsultationChanged(Profile, Deadline, FittedRule(now))]
             : [];
+        var work = WorkBy(by, now) with { Plan = With(replanned).Plan };
         return Response
-            .Reopen(by, reason, reasonHash, With(replanned).Plan, NotOpenTo(by, now), now)
-            .Then(_ => replanned);
+            .Reopen(work, reason, reasonHash)
+            .Then(_ => replanned)
+            .Unless(CommandTextFields.ResponseReason.Check(reason));
     }
 
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>
-    public Refusal? CannotSubmit(Caller by, DateTimeOffset now) => Response.CannotSubmit(by, NotOpenToSubmit(by, now));
+    public Refusal? CannotSubmit(Caller by, DateTimeOffset now) => Response.CannotSubmit(SubmissionBy(by, now));
 
     public Refusal? CannotSubmit(Caller by, NewSubmission request, DateTimeOffset now)
     {
-        if (Response.CannotSubmit(by, request, NotOpenToSubmit(by, now)) is { } refusal)
+        if (Response.CannotSubmit(SubmissionBy(by, now), request) is { } refusal)
         {
             return refusal;
         }
@@ -133,7 +146,7 @@ internal sealed partial record Consultation
         return isAsPreviewed ? null : ConsultationRefusals.ChangedMeanwhile;
     }
 
-    /// <param name="submission">The requested submission.</param>
+    /// <remarks><see cref="CheckBackdating"/> comes first, and also refuses a repeated command.</remarks>
     /// <param name="madeOf">The state from which the file was rendered. It must be the current one.</param>
     /// <param name="made">The submission with the rendered file; null if a refusal prevented the rendering.</param>
     public Decision<ConsultationEvent> Submit(
@@ -257,7 +270,9 @@ internal sealed partial record Consultation
         if (!LeftToOperator && (State is ConsultationState.Open or ConsultationState.Discovered))
         {
             // One microsecond later, because the deadline itself is still in time.
-            yield return new(ReadyBy.AddTicks(TimeSpan.TicksPerMicrosecond), () => [new ConsultationClosed(true)]);
+            yield return new(ReadyBy.AddTicks(TimeSpan.TicksPerMicrosecond), () =>
+                [new ConsultationClosed(AtDeadline: true)]
+            );
         }
 
         if (Profile.IsCancelled)
@@ -271,7 +286,8 @@ internal sealed partial record Consultation
         }
     }
 
-    private Refusal? NotOpenToSubmit(Caller by, DateTimeOffset now) => HasAgreedNotes ? null : NotOpenTo(by, now);
+    private WorkContext SubmissionBy(Caller by, DateTimeOffset now) =>
+        new(by, now, Planning.Unlimited, NotOpen: HasAgreedNotes ? null : NotOpenTo(by, now));
 
     /// <summary>The lead of the response manages the consultation, beside its owner.</summary>
     private Refusal? ForManager(Caller by, bool coordinates = false) =>
@@ -281,15 +297,25 @@ internal sealed partial record Consultation
     /// Why the caller may not manage the consultation; null for staff of the centre that registered it. Until a response is begun, every centre that
     /// coordinates the national network may.
     /// </summary>
-    public Refusal? ForOwner(Caller by, bool coordinates = false) =>
-        State == ConsultationState.Unknown ? ConsultationRefusals.NotFound
-        : coordinates && !Response.IsBegun ? null
-        : ForOwner(by, Owner);
+    public Refusal? ForOwner(Caller by, bool coordinates = false)
+    {
+        if (State == ConsultationState.Unknown)
+        {
+            return ConsultationRefusals.NotFound;
+        }
 
-    private static Refusal? ForOwner(Caller by, OrganisationId owner) =>
-        by.MayEditFor(owner) ? null
-        : by.Organisation == owner ? CommonRefusals.NotAnEditor
-        : ConsultationRefusals.NotTheOwner;
+        return coordinates && !Response.IsBegun ? null : ForOwner(by, Owner);
+    }
+
+    private static Refusal? ForOwner(Caller by, OrganisationId owner)
+    {
+        if (by.MayEditFor(owner))
+        {
+            return null;
+        }
+
+        return by.Organisation == owner ? CommonRefusals.NotAnEditor : ConsultationRefusals.NotTheOwner;
+    }
 
     private Decision<ConsultationEvent> PassOnFrom(OrganisationId formerParty) =>
         formerParty == Owner ? new ConsultationTaken(Response.Lead) : Decision.AlreadySo;
@@ -299,12 +325,3 @@ internal sealed partial record Consultation
 /// <param name="At">The time from which it is due.</param>
 /// <param name="Events">Creates its events.</param>
 internal sealed record DueStep(DateTimeOffset At, Func<ImmutableArray<ConsultationEvent>> Events);
-
-/// <summary>Facts from other grains that a consultation needs for a decision.</summary>
-/// <param name="NotCentres">The named organisations that are not centres. For participants: neither centres nor member organisations.</param>
-/// <param name="Coordinates">True if the caller edits for a centre that coordinates the national network.</param>
-internal sealed record ConsultationContext(ImmutableArray<OrganisationId> NotCentres, bool Coordinates = false)
-{
-    public Refusal? Check() =>
-        NotCentres.IsEmpty ? null : ConsultationRefusals.NotCentres(string.Join(", ", NotCentres));
-}

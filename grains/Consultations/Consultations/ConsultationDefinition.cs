@@ -230,87 +230,93 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         };
 
     /// <summary>The search document. It does not depend on the response, so edits of the response do not rewrite it.</summary>
-    private static SearchDocument? SearchDocumentOf(Consultation of) =>
-        of.State == ConsultationState.Unknown || of.IsHiddenFrom(Caller.Public)
-            ? null
-            : new()
-            {
-                Kind = ThingKind.Consultation,
-                Dated = of.Deadline,
-                Texts =
-                [
-                    new(
-                        Language: null,
-                        Hash: null,
-                        of.Profile!.Title,
-                        string.Join(
-                            " · ",
-                            ConsultationProfileFields.All.Searched(of.Profile, ConsultationProfileFields.Title)
-                        )
-                    ),
-                ],
-                Centres = [of.Owner],
-                Networks = of.Profile.Network is { } network ? [network] : [],
-                Topics = of.Profile.Topics,
+    private static SearchDocument? SearchDocumentOf(Consultation consultation)
+    {
+        if (consultation.State == ConsultationState.Unknown || consultation.IsHiddenFrom(Caller.Public))
+        {
+            return null;
+        }
 
-                // The search finds an op-ed by its announcement. This document only serves `q` in the lists that ask for op-eds.
-                Readers = of.IsOpEd ? [] : [SearchLabels.Public],
-            };
+        var searched = ConsultationProfileFields.All.Searched(consultation.Profile, ConsultationProfileFields.Title);
+        return new()
+        {
+            Kind = ThingKind.Consultation,
+            Dated = consultation.Deadline,
+            Texts = [new(Language: null, Hash: null, consultation.Profile!.Title, string.Join(" · ", searched))],
+            Centres = [consultation.Owner],
+            Networks = consultation.Profile.Network is { } network ? [network] : [],
+            Topics = consultation.Profile.Topics,
 
-    private static ImmutableArray<Statement> Row(AppliedEvent<Consultation, ConsultationEvent> applied) =>
-        !IsOfHearing(applied.Change)
-            ? (applied.Before.Response.State, applied.Before.Revision)
-            == (applied.After.Response.State, applied.After.Revision)
-                ? []
-                :
-                [
-                    Statement.Of(
-                        $"""
-                        UPDATE consultation_row SET response = {applied.After.Response.State.Word()}, revision = {applied.After.Revision},
-                          changed = CASE WHEN revision = {applied.After.Revision} THEN changed ELSE {applied.At} END
-                        WHERE id = {applied.Id}
-                        """
-                    ),
-                ]
-            :
+            // The search finds an op-ed by its announcement. This document only serves `q` in the lists that ask for op-eds.
+            Readers = consultation.IsOpEd ? [] : [SearchLabels.Public],
+        };
+    }
+
+    private static ImmutableArray<Statement> Row(AppliedEvent<Consultation, ConsultationEvent> applied)
+    {
+        var before = applied.Before;
+        var after = applied.After;
+        if (IsOfHearing(applied.Change))
+        {
+            var profile = JournalJson.Write(after.Profile);
+            var rule = JournalJson.Write(after.Rule);
+            return
             [
                 Statement.Of(
                     $"""
                     INSERT INTO consultation_row (id, revision, state, owner, profile, deadline, rule, response, kind, ready_by, registered, changed)
-                    VALUES ({applied.Id}, {applied.After.Revision}, {applied.After.State.Word()}, {applied.After.Owner.Value}, {JournalJson.Write(
-                        applied.After.Profile
-                    )}, {applied.After.Deadline},
-                      {JournalJson.Write(
-                        applied.After.Rule
-                    )}, {applied.After.Response.State.Word()}, {applied.After.Profile.Kind.Word()}, {applied.After.ReadyBy}, {applied.At}, {applied.At})
+                    VALUES ({applied.Id}, {after.Revision}, {after.State.Word()}, {after.Owner.Value}, {profile}, {after.Deadline},
+                      {rule}, {after.Response.State.Word()}, {after.Profile.Kind.Word()}, {after.ReadyBy}, {applied.At}, {applied.At})
                     ON CONFLICT (id) DO UPDATE SET revision = excluded.revision, state = excluded.state, owner = excluded.owner,
                       profile = excluded.profile, deadline = excluded.deadline, rule = excluded.rule, ready_by = excluded.ready_by, changed = excluded.changed
                     """
                 ),
             ];
+        }
+
+        if (before.Response.State == after.Response.State && before.Revision == after.Revision)
+        {
+            return [];
+        }
+
+        return
+        [
+            Statement.Of(
+                $"""
+                UPDATE consultation_row SET response = {after.Response.State.Word()}, revision = {after.Revision},
+                  changed = CASE WHEN revision = {after.Revision} THEN changed ELSE {applied.At} END
+                WHERE id = {applied.Id}
+                """
+            ),
+        ];
+    }
 
     /// <summary>The owner and the participants, for lists by centre in the order of deadlines.</summary>
     private static IEnumerable<Statement> Parties(AppliedEvent<Consultation, ConsultationEvent> applied)
     {
-        var was = PartiesOf(applied.Before);
-        var now = PartiesOf(applied.After);
-        return was.SetEquals(now)
-            ? []
-            :
-            [
-                Statement.Of($"DELETE FROM consultation_party WHERE consultation = {applied.Id}"),
-                .. now.Select(party =>
-                    Statement.Of(
-                        $"INSERT INTO consultation_party (centre, state, deadline, consultation) VALUES ({party.Centre}, {party.State}, {party.Deadline}, {applied.Id})"
-                    )
-                ),
-            ];
+        var parties = PartiesOf(applied.After);
+        if (PartiesOf(applied.Before).SetEquals(parties))
+        {
+            return [];
+        }
+
+        return
+        [
+            Statement.Of($"DELETE FROM consultation_party WHERE consultation = {applied.Id}"),
+            .. parties.Select(party =>
+                Statement.Of(
+                    $"INSERT INTO consultation_party (centre, state, deadline, consultation) VALUES ({party.Centre}, {party.State}, {party.Deadline}, {applied.Id})"
+                )
+            ),
+        ];
     }
 
-    private static HashSet<(string Centre, string State, DateTimeOffset Deadline)> PartiesOf(Consultation of) =>
-        of.State == ConsultationState.Unknown
+    private static HashSet<(string Centre, string State, DateTimeOffset Deadline)> PartiesOf(
+        Consultation consultation
+    ) =>
+        consultation.State == ConsultationState.Unknown
             ? []
-            : [.. of.Parties.Select(it => (it.Value, of.State.Word(), of.Deadline))];
+            : [.. consultation.Parties.Select(it => (it.Value, consultation.State.Word(), consultation.Deadline))];
 
     /// <summary>The centres that are not asked any more.</summary>
     private static ImmutableArray<Statement> Declined(AppliedEvent<Consultation, ConsultationEvent> happened) =>

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
@@ -18,7 +17,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if ((Hidden(command.By) ?? Missing(section)) is { } refusal)
+        if ((CannotReadResponse(command.By) ?? CheckSectionExists(section)) is { } refusal)
         {
             return refusal;
         }
@@ -29,26 +28,13 @@ internal sealed partial class ConsultationGrain
             return wrong;
         }
 
-        OpenAmendment open = new(0, section, amendment.BasedOn, amendment.From, amendment.To, stored!.Hash);
         var outcome = await Record(
             command,
-            consultation =>
-                consultation
-                    .Response.Propose(
-                        command.By,
-                        open,
-                        consultation.Plan,
-                        consultation.NotOpenTo(command.By, Clock.Now()),
-                        Clock.Now()
-                    )
-                    .Unless(ProposedAmendmentFields.All.Check(amendment)),
-            AppendExtras.None with
-            {
-                Texts = [stored],
-            },
+            it => it.Propose(Work(it, command), section, amendment, stored!.Hash),
+            Storing([stored!]),
             cancellation
         );
-        return await Shown(outcome, it => it.Response.Amendments, cancellation);
+        return await AmendmentViewOf(outcome, it => it.Response.Amendments, cancellation);
     }
 
     public Task<Outcome<AmendmentShown>> AcceptAmendment(Command command, int id, CancellationToken cancellation) =>
@@ -74,7 +60,7 @@ internal sealed partial class ConsultationGrain
             var accepted = await MergeAndAccept(command, id, version, confirmed, cancellation);
             return accepted.OutdatedIf(ConsultationRefusals.WrittenMeanwhile);
         });
-        return await Shown(outcome, _ => id, cancellation);
+        return await AmendmentViewOf(outcome, _ => id, cancellation);
     }
 
     private async Task<Outcome<Versioned<Consultation>>> MergeAndAccept(
@@ -86,19 +72,14 @@ internal sealed partial class ConsultationGrain
     )
     {
         var before = Journal.Durable.State;
-        var mayDecide = before.Response.CannotDecide(command.By, id, before.NotOpenTo(command.By, Clock.Now())) is null;
+        var mayDecide = before.Response.CannotDecide(Work(before, command), id) is null;
         var open = mayDecide ? before.Response.OpenAmendments.First(it => it.Id == id) : null;
         var carried = open is null
             ? null
             : await discussion.Carry(Id, open, before.Response.Sections[open.Section - 1], cancellation);
-        if (carried is { Collision: not null } or { Refusal: not null })
+        if (carried?.Check(open!.Section, version) is { } refusal)
         {
-            return carried.Refusal ?? ConsultationRefusals.AmendmentConflict;
-        }
-
-        if (version is not null && carried is not null && carried.Version != version)
-        {
-            return ConsultationRefusals.ChangedSinceRead($"{open!.Section}");
+            return refusal;
         }
 
         var written = carried is { Written: { } section, Text: { } made }
@@ -108,14 +89,13 @@ internal sealed partial class ConsultationGrain
             command,
             consultation =>
                 consultation.Response.Accept(
-                    command.By,
+                    Work(consultation, command),
                     id,
                     carried?.Version ?? 0,
                     written,
-                    consultation.NotOpenTo(command.By, Clock.Now()),
                     confirmed
                 ),
-            carried?.Text is { } text ? AppendExtras.None with { Texts = [text] } : AppendExtras.None,
+            carried?.Text is { } text ? Storing([text]) : AppendExtras.None,
             cancellation
         );
     }
@@ -127,7 +107,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if (Hidden(command.By) is { } hidden)
+        if (CannotReadResponse(command.By) is { } hidden)
         {
             return hidden;
         }
@@ -149,22 +129,11 @@ internal sealed partial class ConsultationGrain
             : null;
         var outcome = await Record(
             command,
-            consultation =>
-                consultation.Response.Renew(
-                    command.By,
-                    old,
-                    renewed,
-                    consultation.Plan,
-                    consultation.NotOpenTo(command.By, Clock.Now()),
-                    Clock.Now()
-                ),
-            AppendExtras.None with
-            {
-                Texts = [stored],
-            },
+            consultation => consultation.Response.Renew(Work(consultation, command), old, renewed),
+            Storing([stored]),
             cancellation
         );
-        return await Shown(outcome, it => it.Response.Amendments, cancellation);
+        return await AmendmentViewOf(outcome, it => it.Response.Amendments, cancellation);
     }
 
     public async Task<Outcome<AmendmentShown>> RejectAmendment(
@@ -175,36 +144,30 @@ internal sealed partial class ConsultationGrain
     )
     {
         var (_, stored, refusal) = ResponseTexts.Words(reason);
-        return refusal is not null
-            ? refusal
-            : await Shown(
-                await Record(
-                    command,
-                    consultation =>
-                        consultation
-                            .Response.Reject(
-                                command.By,
-                                id,
-                                reason,
-                                stored[0].Hash,
-                                consultation.NotOpenTo(command.By, Clock.Now())
-                            )
-                            .Unless(CommandTextFields.ResponseReason.Check(reason)),
-                    AppendExtras.None with
-                    {
-                        Texts = stored,
-                    },
-                    cancellation
-                ),
-                _ => id,
-                cancellation
-            );
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var outcome = await Record(
+            command,
+            it => it.Response.Reject(Work(it, command), id, reason, stored[0].Hash),
+            Storing(stored),
+            cancellation
+        );
+        return await AmendmentViewOf(outcome, _ => id, cancellation);
     }
 
-    public async Task<Outcome<AmendmentShown>> Amendment(Caller by, int id, CancellationToken cancellation) =>
-        Hidden(by) is { } hidden ? hidden
-        : await discussion.Show(Id, Journal.Durable.State.Response, id, cancellation) is { } shown ? shown
-        : ConsultationRefusals.NoAmendment;
+    public async Task<Outcome<AmendmentShown>> Amendment(Caller by, int id, CancellationToken cancellation)
+    {
+        if (CannotReadResponse(by) is { } hidden)
+        {
+            return hidden;
+        }
+
+        var amendment = await discussion.Show(Id, Journal.Durable.State.Response, id, cancellation);
+        return amendment is null ? ConsultationRefusals.NoAmendment : amendment;
+    }
 
     public async Task<Outcome<ImmutableArray<AmendmentView>>> Amendments(
         Caller by,
@@ -212,7 +175,10 @@ internal sealed partial class ConsultationGrain
         int after,
         int limit,
         CancellationToken cancellation
-    ) => Hidden(by) is { } hidden ? hidden : await discussion.Amendments(Id, state, after, limit, cancellation);
+    ) =>
+        CannotReadResponse(by) is { } hidden
+            ? hidden
+            : await discussion.Amendments(Id, state, after, limit, cancellation);
 
     public Task<Outcome<CommentView>> Comment(
         Command command,
@@ -220,7 +186,13 @@ internal sealed partial class ConsultationGrain
         int? thread,
         string text,
         CancellationToken cancellation
-    ) => Comment(command, section, thread, text, _ => Decision.AlreadySo, cancellation);
+    ) =>
+        RecordComment(
+            command,
+            text,
+            (state, stored) => state.Comment(Work(state, command), section, thread, text, stored),
+            cancellation
+        );
 
     public Task<Outcome<CommentView>> ConcludeThread(
         Command command,
@@ -229,12 +201,10 @@ internal sealed partial class ConsultationGrain
         string text,
         CancellationToken cancellation
     ) =>
-        Comment(
+        RecordComment(
             command,
-            section,
-            thread,
             text,
-            it => it.Response.Resolve(command.By, thread, it.NotOpenTo(command.By, Clock.Now())),
+            (state, stored) => state.ConcludeThread(Work(state, command), section, thread, text, stored),
             cancellation
         );
 
@@ -245,25 +215,20 @@ internal sealed partial class ConsultationGrain
         int limit,
         CancellationToken cancellation
     ) =>
-        (Hidden(by) ?? Missing(section)) is { } refusal
+        (CannotReadResponse(by) ?? CheckSectionExists(section)) is { } refusal
             ? refusal
             : await discussion.Comments(Id, section, after, limit, cancellation);
 
-    public async Task<Outcome<CommentView>> ResolveThread(
-        Command command,
-        int comment,
-        CancellationToken cancellation
-    ) =>
-        await CommentViewOf(
-            await Record(
-                command,
-                it => it.Response.Resolve(command.By, comment, it.NotOpenTo(command.By, Clock.Now())),
-                AppendExtras.None,
-                cancellation
-            ),
-            _ => comment,
+    public async Task<Outcome<CommentView>> ResolveThread(Command command, int comment, CancellationToken cancellation)
+    {
+        var outcome = await Record(
+            command,
+            it => it.Response.Resolve(Work(it, command), comment),
+            AppendExtras.None,
             cancellation
         );
+        return await CommentViewOf(outcome, _ => comment, cancellation);
+    }
 
     public Task<Outcome<ResponseView>> SeeReplaced(
         Command command,
@@ -284,15 +249,14 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if (Hidden(by) is { } hidden)
+        if (CannotReadResponse(by) is { } hidden)
         {
             return hidden;
         }
 
         var consultation = Journal.Durable.State;
-        var sections = (await discussion.Unanswered(Id, consultation.Response, organisation, cancellation)).RemoveAll(
-            section => !consultation.Response.IsPart(section)
-        );
+        var unanswered = await discussion.Unanswered(Id, consultation.Response, organisation, cancellation);
+        var sections = unanswered.RemoveAll(section => !consultation.Response.IsPart(section));
         return new ResponseSteps(ResponseTasks.Of(consultation, organisation, !sections.IsEmpty, Clock.Now()), sections)
         {
             PartyChanges = consultation.Response.UnseenBy(organisation),
@@ -305,41 +269,24 @@ internal sealed partial class ConsultationGrain
         };
     }
 
-    private async Task<Outcome<CommentView>> Comment(
+    private async Task<Outcome<CommentView>> RecordComment(
         Command command,
-        int section,
-        int? thread,
         string text,
-        Func<Consultation, Decision<ConsultationEvent>> then,
+        Func<Consultation, StoredText, Decision<ConsultationEvent>> decide,
         CancellationToken cancellation
     )
     {
-        var (body, stored, refusal) = ResponseTexts.Words(text);
-        return refusal is not null
-            ? refusal
-            : await CommentViewOf(
-                await Record(command, Decide, AppendExtras.None with { Texts = stored }, cancellation),
-                it => it.Response.Comments,
-                cancellation
-            );
+        var (_, stored, refusal) = ResponseTexts.Words(text);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
 
-        Decision<ConsultationEvent> Decide(Consultation state) =>
-            state
-                .Response.Comment(
-                    command.By,
-                    section,
-                    thread,
-                    body!,
-                    stored[0].Hash,
-                    state.Plan,
-                    state.NotOpenTo(command.By, Clock.Now()),
-                    Clock.Now()
-                )
-                .Unless(CommandTextFields.Comment.Check(text))
-                .Then(events => then(state.With(events)));
+        var outcome = await Record(command, it => decide(it, stored[0]), Storing(stored), cancellation);
+        return await CommentViewOf(outcome, it => it.Response.Comments, cancellation);
     }
 
-    private Task<Outcome<AmendmentShown>> Shown(
+    private Task<Outcome<AmendmentShown>> AmendmentViewOf(
         Outcome<Versioned<Consultation>> outcome,
         Func<Consultation, int> which,
         CancellationToken cancellation

@@ -16,39 +16,41 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if (Hidden(command.By) is { } hidden)
+        if (CannotReadResponse(command.By) is { } hidden)
         {
             return hidden;
         }
 
-        ConsultationContext facts = new(await GrainFactory.MemberQueries.Missing([party], cancellation));
+        var missing = await GrainFactory.MemberQueries.Missing([party], cancellation);
         var closed = await GrainFactory.ClosedAmong([party], command.By, cancellation);
         var lead = Journal.Durable.State.Response.Lead;
-        var successor = (await GrainFactory.Centre(lead).Get(cancellation)).Value?.Closing?.Successor;
-        return await RecordResponse(command, Decide, AppendExtras.None, cancellation);
-
-        Decision<ConsultationEvent> Decide(Consultation state) =>
-            state
-                .Response.AddParty(command.By, party, state.Plan, state.NotOpenTo(command.By, Clock.Now()), Clock.Now())
-                .Then(events =>
-                    party == successor ? state.With(events).Response.InheritLead(lead, party) : Decision.AlreadySo
-                )
-                .Unless(facts.Check())
-                .UnlessClosed(closed, _ => closed);
+        var leadCentre = await GrainFactory.Centre(lead).Get(cancellation);
+        var isSuccessor = leadCentre.Value?.Closing?.Successor == party;
+        NewPartyContext context = new(Exists: missing.IsEmpty, SucceededLead: isSuccessor ? lead : null);
+        return await RecordResponse(
+            command,
+            it => it.AddParty(Work(it, command) with { ClosedCentres = closed }, party, context),
+            AppendExtras.None,
+            cancellation
+        );
     }
 
     public async Task<Refusal?> Leave(Command command, OrganisationId party, CancellationToken cancellation)
     {
         var authors = await ResponseAuthors.Read(readModel, Id, Journal.Durable.State.Response, cancellation);
-        return (
-            await Record(command, it => it.RemoveParty(command.By, party, authors), AppendExtras.None, cancellation)
-        ).Refusal;
+        var outcome = await Record(
+            command,
+            it => it.RemoveParty(command.By, party, authors),
+            AppendExtras.None,
+            cancellation
+        );
+        return outcome.Refusal;
     }
 
     public async Task<ImmutableArray<OrganisationId>> RemovableParties(Caller by, CancellationToken cancellation)
     {
         var response = Journal.Durable.State.Response;
-        if ((Hidden(by) ?? response.CannotChangeParties(by)) is not null)
+        if ((CannotReadResponse(by) ?? response.CannotChangeParties(by)) is not null)
         {
             return [];
         }
@@ -59,7 +61,7 @@ internal sealed partial class ConsultationGrain
 
     public async Task<Outcome<ResponseLead>> Lead(Caller by, CancellationToken cancellation)
     {
-        if (Unknown(by) is { } unknown)
+        if (CannotRead(by) is { } unknown)
         {
             return unknown;
         }
@@ -75,11 +77,19 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var facts = await Facts([lead], cancellation);
+        var missing = await GrainFactory.CentreQueries.Missing([lead], cancellation);
         var closed = await GrainFactory.ClosedAmong([lead], command.By, cancellation);
         return await RecordResponse(
             command,
-            it => it.Response.HandOver(command.By, lead).Unless(facts.Check()).UnlessClosed(closed, _ => closed),
+            state =>
+                state.Response.HandOver(
+                    Work(state, command) with
+                    {
+                        ClosedCentres = closed,
+                    },
+                    lead,
+                    isCentre: missing.IsEmpty
+                ),
             AppendExtras.None,
             cancellation
         );

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Texts;
 
@@ -10,10 +9,10 @@ namespace NetworkBackend.Consultations;
 internal sealed partial class ConsultationGrain
 {
     public async Task<bool> Mentions(Caller by, string words, CancellationToken cancellation) =>
-        Unknown(by) is null && await textParts.Mention(by, words, cancellation);
+        CannotRead(by) is null && await textParts.Mention(by, words, cancellation);
 
     public async Task<ImmutableArray<TextPart>> Parts(Caller by, string words, CancellationToken cancellation) =>
-        Unknown(by) is null ? await textParts.With(by, words, cancellation) : [];
+        CannotRead(by) is null ? await textParts.With(by, words, cancellation) : [];
 
     public async Task<Outcome<ResponseView>> Redact(
         Command command,
@@ -22,7 +21,7 @@ internal sealed partial class ConsultationGrain
     )
     {
         var response = Journal.Durable.State.Response;
-        if ((Hidden(command.By) ?? response.CannotRedact(command.By)) is { } refusal)
+        if ((CannotReadResponse(command.By) ?? response.CannotRedact(command.By)) is { } refusal)
         {
             return refusal; // before the whole history is read
         }
@@ -31,10 +30,7 @@ internal sealed partial class ConsultationGrain
         var hashes = inventory.HashesFor(redaction);
         var outcome = await RecordResponse(
             command,
-            consultation =>
-                consultation
-                    .Redact(command.By, redaction, hashes)
-                    .Unless(CommandTextFields.RedactionReason.Check(redaction.Reason)),
+            consultation => consultation.Redact(command.By, redaction, hashes),
             ErasedTexts.Of(Journal.Stream, hashes.RemoveAll(response.Redacted.Contains)),
             cancellation
         );

@@ -19,7 +19,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if (Hidden(by) is { } hidden)
+        if (CannotReadResponse(by) is { } hidden)
         {
             return hidden;
         }
@@ -31,7 +31,12 @@ internal sealed partial class ConsultationGrain
             .Skip(after)
             .Where(one => confirmed is null || response.Confirmed.Contains(one.Item.Finding.Id) == confirmed)
             .Take(limit);
-        return await Views(Journal.Durable.State, by, [.. page.Select(one => (one.Index + 1, one.Item))], cancellation);
+        return await FindingViews(
+            Journal.Durable.State,
+            by,
+            [.. page.Select(one => (one.Index + 1, one.Item))],
+            cancellation
+        );
     }
 
     public async Task<Outcome<ImmutableArray<FindingView>>> FindingsInSection(
@@ -43,7 +48,9 @@ internal sealed partial class ConsultationGrain
     {
         var coordinates = await Coordinates(by, cancellation);
         var state = Journal.Durable.State;
-        var notAllowed = state.Response.IsBegun ? Hidden(by) : Unknown(by) ?? state.ForOwner(by, coordinates);
+        var notAllowed = state.Response.IsBegun
+            ? CannotReadResponse(by)
+            : CannotRead(by) ?? state.ForOwner(by, coordinates);
         var (section, stored, invalid) = ResponseTexts.Section(number, text);
         if ((notAllowed ?? invalid) is { } refusal)
         {
@@ -61,7 +68,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var notAllowed = Hidden(by) ?? (by.MayLead(party) ? null : ConsultationRefusals.NotALeader);
+        var notAllowed = CannotReadResponse(by) ?? JointResponse.CannotPreviewStatement(by, party);
         var (words, _, invalid) = ResponseTexts.Words(statement);
         if ((notAllowed ?? invalid) is { } refusal)
         {
@@ -79,26 +86,27 @@ internal sealed partial class ConsultationGrain
     {
         var outcome = await Record(
             command,
-            it => it.Response.Confirm(command.By, finding, it.NotOpenTo(command.By, Clock.Now())),
+            it => it.Response.Confirm(Work(it, command), finding),
             AppendExtras.None,
             cancellation
         );
-        return await outcome.Then(async of =>
-            (
-                await Views(
-                    of.State,
-                    command.By,
-                    [.. of.State.Response.Findings.Where(it => it.Finding.Id == finding).Select(it => (0, it))],
-                    cancellation
-                )
-            )[0]
-        );
+        return await outcome.Then(async current =>
+        {
+            var confirmed = current.State.Response.Findings.Where(it => it.Finding.Id == finding);
+            var shown = await FindingViews(
+                current.State,
+                command.By,
+                [.. confirmed.Select(it => (0, it))],
+                cancellation
+            );
+            return shown[0];
+        });
     }
 
     public async Task<Outcome<ResponseFile>> Export(Caller by, ResponseFormat format, CancellationToken cancellation)
     {
         var consultation = Journal.Durable.State;
-        return consultation.Response.Submission is null && Hidden(by) is { } hidden
+        return consultation.Response.Submission is null && CannotReadResponse(by) is { } hidden
             ? hidden
             : await files.Current(consultation, format, cancellation);
     }
@@ -109,7 +117,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if (Backdated(command.By, submission.At) is { } backdated)
+        if (Consultation.CheckBackdating(command.By, submission.At, Clock.GetUtcNow()) is { } backdated)
         {
             return backdated;
         }
@@ -120,19 +128,19 @@ internal sealed partial class ConsultationGrain
             await outbox.DispatchSoon(Id, Journal, cancellation);
         }
 
-        return await Sent(outcome, command.By, cancellation);
+        return await SubmissionViewOf(outcome, command.By, cancellation);
 
         async Task<WriteAttempt<Versioned<Consultation>>> RenderAndRecord()
         {
             var before = Journal.Durable.State;
             var at = submission.At?.ToUniversalTime() ?? Clock.Now();
             var sent = before.CannotSubmit(command.By, submission, Clock.Now()) is null
-                ? await Made(before, submission, at, cancellation)
+                ? await Render(before, submission, at, cancellation)
                 : null;
             var recorded = await Record(
                 command,
                 it => it.Submit(command.By, submission, before, sent?.Submission, Clock.Now()),
-                sent is null ? AppendExtras.None : AppendExtras.None with { Texts = sent.Stored },
+                sent is null ? AppendExtras.None : Storing(sent.Stored),
                 cancellation
             );
             return recorded.OutdatedIf(ConsultationRefusals.ChangedMeanwhile);
@@ -160,13 +168,21 @@ internal sealed partial class ConsultationGrain
     public async Task<Outcome<SubmissionView>> Submission(Caller by, CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);
-        return NothingSent(by) is { } refusal ? refusal : await views.View(Id, Journal.Durable.State, by, cancellation);
+        return CannotReadSubmission(by) is { } refusal
+            ? refusal
+            : await views.View(Id, Journal.Durable.State, by, cancellation);
     }
 
-    public async Task<Outcome<ResponseFile>> SubmittedFile(Caller by, CancellationToken cancellation) =>
-        NothingSent(by) is { } refusal ? refusal
-        : await files.Submitted(Journal.Durable.State, cancellation) is { } file ? file
-        : ConsultationRefusals.FileRedacted;
+    public async Task<Outcome<ResponseFile>> SubmittedFile(Caller by, CancellationToken cancellation)
+    {
+        if (CannotReadSubmission(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var file = await files.Submitted(Journal.Durable.State, cancellation);
+        return file is null ? ConsultationRefusals.FileRedacted : file;
+    }
 
     public async Task<Outcome<SubmissionView>> ChangeSubmission(
         Command command,
@@ -187,7 +203,7 @@ internal sealed partial class ConsultationGrain
             ? await RecordAndErase(command, Decide, Plan, it => it.Revision, cancellation)
             : await Record(command, Decide, extras, cancellation);
         await outbox.DispatchSoon(Id, Journal, cancellation);
-        return await Sent(outcome, command.By, cancellation);
+        return await SubmissionViewOf(outcome, command.By, cancellation);
 
         Decision<ConsultationEvent> Decide(Consultation state)
         {
@@ -230,79 +246,66 @@ internal sealed partial class ConsultationGrain
 
     public Task<bool> Tell(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
 
-    /// <summary>Why the caller may not set this time; null if they may.</summary>
-    private Refusal? Backdated(Caller by, DateTimeOffset? at) =>
-        at is null ? null
-        : !by.IsOperator ? ConsultationRefusals.BackdatingNotAllowed
-        : at > Clock.GetUtcNow() ? ConsultationRefusals.NotYet
-        : null;
-
     private sealed record RenderedSubmission(Submission Submission, ImmutableArray<StoredText> Stored);
 
-    private async Task<RenderedSubmission> Made(
-        Consultation of,
+    private async Task<RenderedSubmission> Render(
+        Consultation consultation,
         NewSubmission submission,
         DateTimeOffset at,
         CancellationToken cancellation
     )
     {
-        var (file, names, sender) = await files.Final(of, submission, at, cancellation);
+        var (file, names, sender) = await files.Final(consultation, submission, at, cancellation);
         var stored = ResponseFiles.ToStore(file);
         var (facts, lines) = ResponseTexts.Lines(
             new(submission.Channel, submission.Receipt, submission.Reference, submission.PublishedUrl),
             isSalted: submission.OnlyFixesFile
         );
-        return new(
-            new(
-                submission.Format,
-                file.Hash,
-                file.Content.Length,
-                stored.Hash,
-                at,
-                names,
-                new(facts.Channel!, facts.Receipt, facts.Reference, facts.PublishedUrl, sender.Hash)
-                {
-                    IsUnsent = submission.IsUnsent || submission.OnlyFixesFile,
-                }
-            ),
-            [stored, sender, .. lines]
-        );
+        SendingFacts sending = new(facts.Channel!, facts.Receipt, facts.Reference, facts.PublishedUrl, sender.Hash)
+        {
+            IsUnsent = submission.IsUnsent || submission.OnlyFixesFile,
+        };
+        Submission rendered = new(submission.Format, file.Hash, file.Content.Length, stored.Hash, at, names, sending);
+        return new(rendered, [stored, sender, .. lines]);
     }
 
-    private Task<Outcome<SubmissionView>> Sent(
+    private Task<Outcome<SubmissionView>> SubmissionViewOf(
         Outcome<Versioned<Consultation>> outcome,
         Caller by,
         CancellationToken cancellation
     ) => outcome.Then(it => views.View(Id, it.State, by, cancellation));
 
-    private Refusal? NothingSent(Caller by) =>
-        Unknown(by) ?? (Journal.Durable.State.Response.Submission is null ? ConsultationRefusals.NotSubmitted : null);
+    private Refusal? CannotReadSubmission(Caller by) =>
+        CannotRead(by)
+        ?? (Journal.Durable.State.Response.Submission is null ? ConsultationRefusals.NotSubmitted : null);
 
     /// <summary>The findings with the passages found. Each text is scanned once.</summary>
-    private async Task<ImmutableArray<FindingView>> Views(
+    private async Task<ImmutableArray<FindingView>> FindingViews(
         Consultation text,
         Caller by,
-        ImmutableArray<(int Number, PlacedFinding It)> page,
+        ImmutableArray<(int Number, PlacedFinding Placed)> page,
         CancellationToken cancellation
     )
     {
         AllowedActions allowed = new(text, by, Clock.Now());
         var found = ImmutableArray.CreateBuilder<FindingView>();
-        foreach (var (place, some) in page.GroupBy(one => (one.It.Section, one.It.Centre)).Select(it => (it.Key, it)))
+        foreach (
+            var (place, some) in page.GroupBy(one => (one.Placed.Section, one.Placed.Centre)).Select(it => (it.Key, it))
+        )
         {
             var parts = await Parts(text.Response, place.Section, place.Centre, cancellation);
             found.AddRange(
                 some.Select(one => new FindingView(
                     one.Number,
-                    one.It.Finding.Id,
-                    one.It.Finding.Kind,
+                    one.Placed.Finding.Id,
+                    one.Placed.Finding.Kind,
                     place.Section,
                     place.Centre,
-                    parts.GetValueOrDefault(one.It.Finding.Id),
-                    text.Response.Confirmed.Contains(one.It.Finding.Id)
+                    parts.GetValueOrDefault(one.Placed.Finding.Id),
+                    text.Response.Confirmed.Contains(one.Placed.Finding.Id)
                 )
                 {
-                    CanBeConfirmed = allowed.CanConfirm(one.It),
+                    CanBeConfirmed = allowed.CanConfirm(one.Placed),
                 })
             );
         }
@@ -311,7 +314,7 @@ internal sealed partial class ConsultationGrain
     }
 
     private async Task<Dictionary<FindingId, FoundPart>> Parts(
-        JointResponse of,
+        JointResponse response,
         int? number,
         OrganisationId? centre,
         CancellationToken cancellation
@@ -319,13 +322,13 @@ internal sealed partial class ConsultationGrain
     {
         if (number is { } which)
         {
-            var section = of.Sections[which - 1];
+            var section = response.Sections[which - 1];
             return findings
                 .Of(Id, which, section.Title, await texts.Body(section.Stored, cancellation))
                 .ToDictionary(ResponseFindings.IdOf, it => ResponseFindings.PartOf(it, section.Title));
         }
 
-        var words = await texts.Body(of.Verdicts.First(it => it.Centre == centre).TextHash!, cancellation);
+        var words = await texts.Body(response.Verdicts.First(it => it.Centre == centre).TextHash!, cancellation);
         return findings
             .Of(Id, centre!.Value, words)
             .ToDictionary(ResponseFindings.IdOf, it => ResponseFindings.PartOf(it, title: null));
@@ -338,7 +341,7 @@ internal sealed partial class ConsultationGrain
         OrganisationId? party
     ) =>
         [
-            .. from finding in found.Take(ResponseFindings.Most)
+            .. from finding in found.Take(ResponseFindings.MaxPerText)
             let id = ResponseFindings.IdOf(finding)
             where !Journal.Durable.State.Response.Confirmed.Contains(id)
             let part = ResponseFindings.PartOf(finding, section?.Title)

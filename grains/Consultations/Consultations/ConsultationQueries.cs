@@ -8,6 +8,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Consultations;
 
+/// <summary>Lists and finds consultations and submitted responses in the read model.</summary>
 [GrainType("consultation-queries"), StatelessWorker, Reentrant]
 internal sealed class ConsultationQueries(
     IReadModel readModel,
@@ -118,15 +119,15 @@ internal sealed class ConsultationQueries(
             cancellation
         );
 
-    public async Task<Outcome<ConsultationId>> OfFile(FileHash hash, CancellationToken cancellation) =>
-        await readModel.Query(
+    public async Task<Outcome<ConsultationId>> OfFile(FileHash hash, CancellationToken cancellation)
+    {
+        var found = await readModel.Query(
             $"SELECT consultation FROM response_submission WHERE hash = {hash.Value} ORDER BY consultation LIMIT 1",
             row => new ConsultationId(row.Text("consultation")),
             cancellation
-        )
-            is [var first, ..]
-            ? first
-            : ConsultationRefusals.UnknownFile;
+        );
+        return found is [var first, ..] ? first : ConsultationRefusals.UnknownFile;
+    }
 
     /// <summary>The condition for those that are not <see cref="Consultation.IsHiddenFrom"/> the caller.</summary>
     private static string VisibleTo(Caller by, Conditions where)

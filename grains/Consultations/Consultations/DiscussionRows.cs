@@ -12,31 +12,10 @@ internal static class DiscussionRows
     public static ImmutableArray<Statement> Of(AppliedEvent<Consultation, ConsultationEvent> happened) =>
         happened.Change switch
         {
-            SectionWritten written =>
-            [
-                Statement.Of(
-                    $"""
-                    INSERT INTO response_section (consultation, number, version, section, made_by, seq)
-                    VALUES ({happened.Id}, {written.Section.Number}, {written.Section.Version}, {JournalJson.Write(
-                        written.Section with
-                        {
-                            Title = "",
-                        }
-                    )},
-                      {(written.MadeBy is { } made ? JournalJson.Write(made) : null)}, {EventPosition.OfThisEvent})
-                    """
-                ),
-            ],
+            SectionWritten written => [Insert(happened.Id, written)],
             AmendmentProposed { Amendment: var amendment } =>
             [
-                Statement.Of(
-                    $"""
-                    INSERT INTO response_amendment (consultation, id, section, amendment, state, seq)
-                    VALUES ({happened.Id}, {amendment.Id}, {amendment.Section}, {JournalJson.Write(
-                        amendment
-                    )}, {"open"}, {EventPosition.OfThisEvent})
-                    """
-                ),
+                Insert(happened.Id, amendment),
                 .. amendment.Renews is { } old ? [Close(happened.Id, old)] : ImmutableArray<Statement>.Empty,
             ],
             AmendmentAccepted accepted =>
@@ -85,6 +64,30 @@ internal static class DiscussionRows
             ],
             _ => [],
         };
+
+    private static Statement Insert(string consultation, SectionWritten written)
+    {
+        var json = JournalJson.Write(written.Section with { Title = "" });
+        var madeBy = written.MadeBy is { } made ? JournalJson.Write(made) : null;
+        return Statement.Of(
+            $"""
+            INSERT INTO response_section (consultation, number, version, section, made_by, seq)
+            VALUES ({consultation}, {written.Section.Number}, {written.Section.Version}, {json},
+              {madeBy}, {EventPosition.OfThisEvent})
+            """
+        );
+    }
+
+    private static Statement Insert(string consultation, OpenAmendment amendment)
+    {
+        var json = JournalJson.Write(amendment);
+        return Statement.Of(
+            $"""
+            INSERT INTO response_amendment (consultation, id, section, amendment, state, seq)
+            VALUES ({consultation}, {amendment.Id}, {amendment.Section}, {json}, {"open"}, {EventPosition.OfThisEvent})
+            """
+        );
+    }
 
     private static Statement Close(string consultation, int? amendment) =>
         Statement.Of(

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 
@@ -21,26 +20,38 @@ internal sealed partial record JointResponse
 
     public bool IsPart(int section) => section >= 1 && section <= Sections.Length && Order?.Contains(section) != false;
 
+    /// <summary>A deleted section still exists.</summary>
+    public Refusal? CheckSectionExists(int section) =>
+        section >= 1 && section <= Sections.Length ? null : ConsultationRefusals.NoSection;
+
     /// <summary>Moves a section. A deleted one comes back.</summary>
     /// <param name="section">The section's number.</param>
     /// <param name="before">The number of the section that it comes to stand before; null for the end.</param>
-    /// <param name="cannotWork">Why the consultation accepts no work; null if it does.</param>
-    public Decision<ConsultationEvent> Move(Caller by, int section, int? before, Refusal? cannotWork)
+    public Decision<ConsultationEvent> Move(WorkContext work, int section, int? before)
     {
+        if (CannotArrange(work, section) is { } refusal)
+        {
+            return refusal;
+        }
+
         ImmutableArray<int> others = [.. Parts.Select(it => it.Number).Where(it => it != section)];
-        return CannotArrange(by, section, cannotWork) is { } refusal ? refusal
-            : before is { } next && !others.Contains(next) ? ConsultationRefusals.NoSection
-            : Arranged(others.Insert(before is { } place ? others.IndexOf(place) : others.Length, section));
+        if (before is { } next && !others.Contains(next))
+        {
+            return ConsultationRefusals.NoSection;
+        }
+
+        var index = before is null ? others.Length : others.IndexOf(before.Value);
+        return Arranged(others.Insert(index, section));
     }
 
     /// <summary>Deletes a section from the text. Its versions stay, and moving or writing it brings it back.</summary>
-    public Decision<ConsultationEvent> Delete(Caller by, int section, Refusal? cannotWork) =>
-        CannotArrange(by, section, cannotWork) is { } refusal
+    public Decision<ConsultationEvent> Delete(WorkContext work, int section) =>
+        CannotArrange(work, section) is { } refusal
             ? refusal
             : Arranged([.. Parts.Select(it => it.Number).Where(it => it != section)]);
 
-    public Refusal? CannotArrange(Caller by, Refusal? cannotWork) =>
-        ForLead(by) ?? cannotWork ?? (State == ResponseState.Drafting ? null : ConsultationRefusals.NotDrafting);
+    public Refusal? CannotArrange(WorkContext work) =>
+        ForLead(work.By) ?? work.NotOpen ?? (State == ResponseState.Drafting ? null : ConsultationRefusals.NotDrafting);
 
     /// <summary>The sections on which a signature is no longer valid: they have changed, or were deleted after the centre had read them.</summary>
     /// <remarks>A headline stands over all sections, and a new one asks also those again who did not sign.</remarks>
@@ -65,9 +76,5 @@ internal sealed partial record JointResponse
     private Decision<ConsultationEvent> Arranged(ImmutableArray<int> numbers) =>
         numbers.SequenceEqual(Parts.Select(it => it.Number)) ? Decision.AlreadySo : new SectionsArranged(numbers);
 
-    private Refusal? CannotArrange(Caller by, int section, Refusal? cannotWork)
-    {
-        var exists = section >= 1 && section <= Sections.Length;
-        return CannotArrange(by, cannotWork) ?? (exists ? null : ConsultationRefusals.NoSection);
-    }
+    private Refusal? CannotArrange(WorkContext work, int section) => CannotArrange(work) ?? CheckSectionExists(section);
 }

@@ -56,7 +56,7 @@ internal sealed partial record JointResponse
                 }
 
                 return reviewed
-                    .BeginSigning(by, Planning.Unlimited, cannotWork: null, now)
+                    .BeginSigning(new WorkContext(by, now, Planning.Unlimited, NotOpen: null))
                     .Unless(reviewed.IsTextReviewed ? null : ConsultationRefusals.FindingsOpen);
             });
 

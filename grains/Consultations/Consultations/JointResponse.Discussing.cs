@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using NetworkBackend.Callers;
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 
@@ -33,14 +33,8 @@ internal sealed partial record JointResponse
     /// <summary>The amendments that were proposed again.</summary>
     public ImmutableArray<int> Renewed { get; init; } = [];
 
-    public Decision<ConsultationEvent> Propose(
-        Caller by,
-        OpenAmendment amendment,
-        ConsultationPlan plan,
-        Refusal? cannotWork,
-        DateTimeOffset now
-    ) =>
-        CannotDiscuss(by, plan, cannotWork, now) switch
+    public Decision<ConsultationEvent> Propose(WorkContext work, OpenAmendment amendment) =>
+        CannotDiscuss(work) switch
         {
             { } refusal => refusal,
             _ when !IsPart(amendment.Section) => ConsultationRefusals.NoSection,
@@ -52,55 +46,53 @@ internal sealed partial record JointResponse
     /// <summary>Proposes an amendment again. An open one came in time, so the comment stop does not apply to it.</summary>
     /// <param name="old">The amendment that collides.</param>
     /// <param name="renewed">The same changes on a later version; null if it does not collide with that.</param>
-    /// <param name="plan">The planned times.</param>
-    /// <param name="cannotWork">Why the consultation accepts no work; null if it does.</param>
-    public Decision<ConsultationEvent> Renew(
-        Caller by,
-        AmendmentView old,
-        OpenAmendment? renewed,
-        ConsultationPlan plan,
-        Refusal? cannotWork,
-        DateTimeOffset now
-    )
+    public Decision<ConsultationEvent> Renew(WorkContext work, AmendmentView old, OpenAmendment? renewed)
     {
         var isOpen = OpenAmendments.Any(it => it.Id == old.Id);
         var isClosedMeanwhile = old.State == AmendmentState.Open && !isOpen;
-        return ForStaff(by) switch
+        return ForStaff(work.By) switch
         {
             { } refusal => refusal,
-            _ when !by.IsOperator && by.Organisation != old.Organisation => ConsultationRefusals.NotTheAuthor,
+            _ when !work.By.IsOperator && work.By.Organisation != old.Organisation => ConsultationRefusals.NotTheAuthor,
             _ when renewed is null || isClosedMeanwhile || Renewed.Contains(old.Id) =>
                 ConsultationRefusals.NothingToRenew,
-            _ => Propose(by, renewed with { Renews = old.Id }, isOpen ? Planning.Unlimited : plan, cannotWork, now),
+            _ => Propose(isOpen ? work.WithoutTimeLimits() : work, renewed with { Renews = old.Id }),
         };
     }
 
     /// <summary>Accepts an amendment and applies it to the text.</summary>
+    /// <remarks>If the caller can decide, <see cref="RebasedAmendment.Check"/> comes first.</remarks>
     /// <param name="id">The amendment's number.</param>
     /// <param name="carriedTo">The section's version with which the amendment was merged.</param>
     /// <param name="written">The resulting section; null if the text already contains the amendment.</param>
-    /// <param name="cannotWork">Why the consultation accepts no work; null if it does.</param>
     /// <param name="confirmed">The findings in the resulting section that the caller confirms.</param>
     public Decision<ConsultationEvent> Accept(
-        Caller by,
+        WorkContext work,
         int id,
         int carriedTo,
         Section? written,
-        Refusal? cannotWork,
         IEnumerable<FindingId>? confirmed = null
     )
     {
-        if (CannotDecide(by, id, cannotWork) is { } refusal)
+        if (CannotDecide(work, id) is { } refusal)
         {
             return refusal;
         }
 
         var section = Sections[OpenAmendments.First(it => it.Id == id).Section - 1];
         AmendmentAccepted accepted = new(id);
-        return section.Version != carriedTo ? ConsultationRefusals.WrittenMeanwhile
-            : written is null ? accepted
-            : Check(written, Centres) is { } tooLong ? tooLong
-            : Corrected(by, [new SectionWritten(Next(written)), accepted], written, confirmed ?? []);
+        if (section.Version != carriedTo)
+        {
+            return ConsultationRefusals.WrittenMeanwhile;
+        }
+
+        if (written is null)
+        {
+            return accepted;
+        }
+
+        return Check(written, Centres)
+            ?? Corrected(work.By, [new SectionWritten(Next(written)), accepted], written, confirmed ?? []);
 
         Section Next(Section text) =>
             text with
@@ -112,28 +104,23 @@ internal sealed partial record JointResponse
             };
     }
 
-    public Decision<ConsultationEvent> Reject(
-        Caller by,
-        int id,
-        string reason,
-        string reasonHash,
-        Refusal? cannotWork
-    ) =>
-        CannotDecide(by, id, cannotWork) is { } refusal ? refusal
-        : string.IsNullOrWhiteSpace(reason) ? ConsultationRefusals.NoReason
-        : new AmendmentRejected(id, reasonHash);
+    public Decision<ConsultationEvent> Reject(WorkContext work, int id, string reason, string reasonHash) =>
+        CannotDecide(work, id) switch
+        {
+            { } refusal => refusal,
+            _ when string.IsNullOrWhiteSpace(reason) => ConsultationRefusals.NoReason,
+            _ when CommandTextFields.ResponseReason.Check(reason) is { } tooLong => tooLong,
+            _ => new AmendmentRejected(id, reasonHash),
+        };
 
     public Decision<ConsultationEvent> Comment(
-        Caller by,
+        WorkContext work,
         int section,
         int? thread,
         string text,
-        string stored,
-        ConsultationPlan plan,
-        Refusal? cannotWork,
-        DateTimeOffset now
+        string stored
     ) =>
-        CannotDiscuss(by, plan, cannotWork, now) switch
+        CannotDiscuss(work) switch
         {
             { } refusal => refusal,
             _ when !IsPart(section) => ConsultationRefusals.NoSection,
@@ -142,8 +129,8 @@ internal sealed partial record JointResponse
             _ => new Commented(Comments + 1, section, thread, stored),
         };
 
-    public Decision<ConsultationEvent> Resolve(Caller by, int comment, Refusal? cannotWork) =>
-        (ForStaff(by) ?? cannotWork) switch
+    public Decision<ConsultationEvent> Resolve(WorkContext work, int comment) =>
+        (ForStaff(work.By) ?? work.NotOpen) switch
         {
             { } refusal => refusal,
             _ when !IsUnderWay => ConsultationRefusals.NotUnderWay,
@@ -154,9 +141,9 @@ internal sealed partial record JointResponse
     /// <summary>
     /// Why the caller cannot accept or reject an amendment; null if they can. Open to the section's contributors, also after the comment stop.
     /// </summary>
-    public Refusal? CannotDecide(Caller by, int id, Refusal? cannotWork)
+    public Refusal? CannotDecide(WorkContext work, int id)
     {
-        if ((ForStaff(by) ?? cannotWork) is { } refusal)
+        if ((ForStaff(work.By) ?? work.NotOpen) is { } refusal)
         {
             return refusal;
         }
@@ -167,20 +154,20 @@ internal sealed partial record JointResponse
             null when wasProposed => ConsultationRefusals.AmendmentDecided,
             null => ConsultationRefusals.NoAmendment,
             _ when !IsDiscussed => ConsultationRefusals.NotDiscussed,
-            _ when IsAsking => ForLead(by),
-            var open => ForContributor(by, Sections[open.Section - 1]),
+            _ when IsAsking => ForLead(work.By),
+            var open => ForContributor(work.By, Sections[open.Section - 1]),
         };
     }
 
     /// <summary>
     /// Why the caller cannot comment or propose amendments. All participants can, until the comment stop and while the text can still change.
     /// </summary>
-    public Refusal? CannotDiscuss(Caller by, ConsultationPlan plan, Refusal? cannotWork, DateTimeOffset now) =>
-        (ForStaff(by) ?? cannotWork) switch
+    public Refusal? CannotDiscuss(WorkContext work) =>
+        (ForStaff(work.By) ?? work.NotOpen) switch
         {
             { } refusal => refusal,
             _ when !IsDiscussed => ConsultationRefusals.NotDiscussed,
-            _ when now > plan.CommentStop && !by.IsOperator => ConsultationRefusals.CommentsOver,
+            _ when work.Now > work.Plan.CommentStop && !work.By.IsOperator => ConsultationRefusals.CommentsOver,
             _ => null,
         };
 

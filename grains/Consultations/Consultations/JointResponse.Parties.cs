@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
+using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
@@ -40,21 +41,15 @@ internal sealed partial record JointResponse
     /// <summary>Why the caller cannot change who takes part, leads or speaks; null if they can.</summary>
     public Refusal? CannotChangeParties(Caller by) => ForLead(by) ?? IfFinished;
 
-    public Decision<ConsultationEvent> AddParty(
-        Caller by,
-        OrganisationId party,
-        ConsultationPlan plan,
-        Refusal? cannotWork,
-        DateTimeOffset now
-    )
+    public Decision<ConsultationEvent> AddParty(WorkContext work, OrganisationId party)
     {
-        var resumesSignOff = IsUnderWay && SignOff != SignOffOutcome.None && now <= plan.SignOffStop;
-        return (CannotChangeParties(by) ?? cannotWork) switch
+        var resumesSignOff = IsUnderWay && SignOff != SignOffOutcome.None && work.Now <= work.Plan.SignOffStop;
+        return (CannotChangeParties(work.By) ?? work.NotOpen) switch
         {
             { } refusal => refusal,
             _ when Centres.Contains(party) => Decision.AlreadySo,
             _ when Centres.Length > MostBesideLead => ConsultationRefusals.TooManyParties,
-            _ => Advanced([new PartyAdded(party, by.Organisation, resumesSignOff)]),
+            _ => Advanced([new PartyAdded(party, work.By.Organisation, resumesSignOff)]),
         };
     }
 
@@ -73,7 +68,7 @@ internal sealed partial record JointResponse
             _ => null,
         };
 
-    /// <summary>Undoes a slip of the finger. A party that has had its say stays, so that no lead can be rid of a no.</summary>
+    /// <summary>Removes a party that was added by mistake. One that has contributed stays, so that the lead cannot remove a no.</summary>
     public Decision<ConsultationEvent> TakeOff(Caller by, OrganisationId party, ResponseAuthors authors)
     {
         if (CannotTakeOff(by, party, authors) is { } refusal)
@@ -95,14 +90,19 @@ internal sealed partial record JointResponse
             _ => null,
         };
 
-    public Decision<ConsultationEvent> HandOver(Caller by, OrganisationId lead) =>
-        CannotChangeParties(by) switch
+    public Decision<ConsultationEvent> HandOver(WorkContext work, OrganisationId lead, bool isCentre)
+    {
+        Decision<ConsultationEvent> decision = CannotChangeParties(work.By) switch
         {
             { } refusal => refusal,
             _ when lead == Lead => Decision.AlreadySo,
             _ when !Centres.Contains(lead) => ConsultationRefusals.NotAParty,
-            _ => new LeadChanged(lead, by.Organisation),
+            _ => new LeadChanged(lead, work.By.Organisation),
         };
+        return decision
+            .Unless(isCentre ? null : ConsultationRefusals.NotCentres($"{lead}"))
+            .UnlessClosed(work.ClosedCentres, _ => [lead]);
+    }
 
     /// <summary>A successor that does not take part inherits nothing: the parties have not shown it their text.</summary>
     public Decision<ConsultationEvent> InheritLead(OrganisationId closed, OrganisationId successor) =>
@@ -189,13 +189,11 @@ internal sealed partial record JointResponse
         };
         return after.Telling(new(PartyChangeKind.Added, added.Party), added.By);
 
-        Section Shared(Section section) =>
-            Centres.All(section.Contributors.Contains)
-                ? section with
-                {
-                    Contributors = section.Contributors.Add(added.Party),
-                }
-                : section;
+        Section Shared(Section section)
+        {
+            var isWrittenByAll = Centres.All(section.Contributors.Contains);
+            return isWrittenByAll ? section with { Contributors = section.Contributors.Add(added.Party) } : section;
+        }
     }
 
     private JointResponse With(PartyLeft left)

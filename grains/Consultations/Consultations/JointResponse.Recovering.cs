@@ -10,8 +10,18 @@ internal sealed partial record JointResponse
         lead == Lead ? Decision.AlreadySo : InheritLead(Lead, lead);
 
     /// <summary>If the party leads in the backup, the next one takes over. The only party stays.</summary>
-    public Decision<ConsultationEvent> LeaveAgain(OrganisationId party, bool isTakenOff) =>
-        !Centres.Contains(party) || Centres.Length == 1 || State == ResponseState.Submitted ? Decision.AlreadySo
-        : party == Lead ? Advanced([new LeadChanged(Centres.First(it => it != party), By: null), new PartyLeft(party)])
-        : Advanced([new PartyLeft(party) { IsTakenOff = isTakenOff }]);
+    public Decision<ConsultationEvent> LeaveAgain(OrganisationId party, bool isTakenOff)
+    {
+        if (!Centres.Contains(party) || Centres.Length == 1 || State == ResponseState.Submitted)
+        {
+            return Decision.AlreadySo;
+        }
+
+        if (party == Lead)
+        {
+            return Advanced([new LeadChanged(Centres.First(it => it != party), By: null), new PartyLeft(party)]);
+        }
+
+        return Advanced([new PartyLeft(party) { IsTakenOff = isTakenOff }]);
+    }
 }

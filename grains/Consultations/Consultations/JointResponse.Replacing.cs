@@ -13,26 +13,39 @@ internal sealed partial record JointResponse
 
     /// <summary>Notes that an organisation knows that its text was replaced.</summary>
     public Decision<ConsultationEvent> SeeReplaced(Caller by, OrganisationId organisation, int section) =>
-        ForStaff(by) is { } refusal ? refusal
-        : !by.MayEditFor(organisation) ? CommonRefusals.NotAnEditor
-        : Replaced.Any(it => (it.Section, it.Of) == (section, organisation))
-            ? new ReplacementSeen(section, organisation)
-        : Decision.AlreadySo;
+        ForStaff(by) switch
+        {
+            { } refusal => refusal,
+            _ when !by.MayEditFor(organisation) => CommonRefusals.NotAnEditor,
+            _ when Replaced.Any(it => (it.Section, it.Of) == (section, organisation)) => new ReplacementSeen(
+                section,
+                organisation
+            ),
+            _ => Decision.AlreadySo,
+        };
 
     /// <summary>The events of a new version of a section.</summary>
     /// <param name="written">The new version.</param>
     /// <param name="replaced">The organisation whose text the caller decided to replace; null if there is none.</param>
-    private ImmutableArray<ConsultationEvent> Written(Caller by, Section written, OrganisationId? replaced) =>
+    private ImmutableArray<ConsultationEvent> Written(Caller by, Section written, OrganisationId? replaced)
+    {
+        ImmutableArray<ConsultationEvent> events =
         [
             new SectionWritten(written),
             .. Replaced
                 .Where(it => it.Section == written.Number && it.Of == by.Organisation)
                 .Select(it => new ReplacementSeen(it.Section, it.Of)),
-            .. replaced is { } of
-            && of != by.Organisation
-            && Centres.Contains(of)
-            && !Replaced.Any(it => (it.Section, it.Of) == (written.Number, of))
-                ? new[] { new TextReplaced(written.Number, written.Version - 1, of, by.Organisation) }
-                : [],
         ];
+        if (replaced is not { } author || author == by.Organisation || !Centres.Contains(author))
+        {
+            return events;
+        }
+
+        if (Replaced.Any(it => (it.Section, it.Of) == (written.Number, author)))
+        {
+            return events;
+        }
+
+        return events.Add(new TextReplaced(written.Number, written.Version - 1, author, by.Organisation));
+    }
 }

@@ -1,4 +1,5 @@
 using NetworkBackend.Callers;
+using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 
@@ -29,7 +30,7 @@ internal sealed partial record JointResponse
         var reviewed = this;
         foreach (var id in findings.Intersect(Shown(by).Select(it => it.Finding.Id)))
         {
-            var confirmation = reviewed.Confirm(by, id, cannotWork: null);
+            var confirmation = reviewed.ConfirmAs(by, id);
             decision = decision.Then(_ => confirmation);
             reviewed = reviewed.With(confirmation.Events);
         }
@@ -40,24 +41,28 @@ internal sealed partial record JointResponse
     /// <summary>
     /// Confirms findings, and takes the step if none are left. A step that is impossible anyway confirms nothing.
     /// </summary>
-    public Decision<ConsultationEvent> Advance(
-        Caller by,
-        ReviewedStep review,
-        ConsultationPlan plan,
-        Refusal? cannotWork,
-        DateTimeOffset now
-    )
+    public Decision<ConsultationEvent> Advance(WorkContext work, ReviewedStep review)
     {
         var step = StepFrom(this);
-        var decision = step.Refusal ?? ConfirmEach(by, review.Confirmed);
+        var decision = step.Refusal ?? ConfirmEach(work.By, review.Confirmed);
         var reviewed = With(decision.Events);
         return reviewed.IsTextReviewed || step.Events.IsEmpty
             ? decision.Then(_ => StepFrom(reviewed))
             : decision.Unless(decision.Events.IsEmpty ? ConsultationRefusals.FindingsOpen : null);
 
         Decision<ConsultationEvent> StepFrom(JointResponse state) =>
-            review.Step == LockingStep.Freeze
-                ? state.Freeze(by, cannotWork)
-                : state.BeginSigning(by, plan, cannotWork, now);
+            review.Step == LockingStep.Freeze ? state.Freeze(work) : state.BeginSigning(work);
     }
+
+    /// <summary>Refuses a step that <see cref="Advance"/> left out. Its confirmations stay recorded.</summary>
+    public static Refusal? CheckStepWasTaken(LockingStep step, ResponseState? after) =>
+        after switch
+        {
+            ResponseState.Drafting => ConsultationRefusals.FindingsOpen,
+            ResponseState.Frozen when step == LockingStep.BeginSigning => ConsultationRefusals.FindingsOpen,
+            _ => null,
+        };
+
+    public static Refusal? CannotPreviewStatement(Caller by, OrganisationId party) =>
+        by.MayLead(party) ? null : ConsultationRefusals.NotALeader;
 }

@@ -31,21 +31,10 @@ internal sealed partial record JointResponse
         };
 
     /// <summary>Records a centre's verdict on the text that it read. A later verdict replaces it. Verdicts are still collected after a dissent.</summary>
-    /// <remarks>
-    /// <c>ConsultationGrain.Judge</c> checks what the response does not know: that the headline is the one that was read, that the
-    /// centre has not closed down, the lengths of the texts, and that only an operator gives a verdict another date.
-    /// <paramref name="cannotWork"/> is the result of <see cref="Consultation.NotOpenTo"/>.
-    /// </remarks>
-    public Decision<ConsultationEvent> Judge(
-        Caller by,
-        CentreVerdict given,
-        string? text,
-        ConsultationPlan plan,
-        Refusal? cannotWork,
-        DateTimeOffset now
-    )
+    /// <remarks>The first step of <see cref="Consultation.Judge"/>.</remarks>
+    public Decision<ConsultationEvent> Judge(WorkContext work, CentreVerdict given, string? text)
     {
-        if (CannotJudge(by, given.Centre, plan, cannotWork, now) is { } refusal)
+        if (CannotJudge(work, given.Centre) is { } refusal)
         {
             return refusal;
         }
@@ -55,7 +44,7 @@ internal sealed partial record JointResponse
             return invalid;
         }
 
-        if (given.Findings.Length > ResponseFindings.Most)
+        if (given.Findings.Length > ResponseFindings.MaxPerText)
         {
             return ConsultationRefusals.TooManyFindings;
         }
@@ -64,24 +53,23 @@ internal sealed partial record JointResponse
     }
 
     /// <summary>Why the caller cannot give the party's verdict now; null if they can.</summary>
-    public Refusal? CannotJudge(
-        Caller by,
-        OrganisationId party,
-        ConsultationPlan plan,
-        Refusal? cannotWork,
-        DateTimeOffset now
-    ) => CheckSigner(by, party) ?? cannotWork ?? CheckSigningIsOpen(plan, now);
+    public Refusal? CannotJudge(WorkContext work, OrganisationId party) =>
+        CheckSigner(work.By, party) ?? work.NotOpen ?? CheckSigningIsOpen(work.Plan, work.Now);
+
+    /// <summary>A party's verdict; null if it has given none, or if it is hidden from the caller.</summary>
+    public CentreVerdict? VerdictShownTo(Caller by, OrganisationId party) =>
+        ShowsVerdicts || by.Organisation == party ? Verdicts.FirstOrDefault(it => it.Centre == party) : null;
 
     /// <summary>Ends the sign-off as soon as enough have signed, without waiting for the others.</summary>
-    public Decision<ConsultationEvent> EndSigning(Caller by, Refusal? cannotWork, DateTimeOffset now) =>
-        (ForLead(by) ?? cannotWork, State) switch
+    public Decision<ConsultationEvent> EndSigning(WorkContext work) =>
+        (ForLead(work.By) ?? work.NotOpen, State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ResponseState.Ready) => Decision.AlreadySo,
             (_, not ResponseState.Signing) => ConsultationRefusals.NotReady,
             _ when SignOff != SignOffOutcome.None => Decision.AlreadySo,
             _ when !CanEndSigning => ConsultationRefusals.NotReady,
-            _ => Advanced([new SignOffEnded(QuorumOutcome, now)]),
+            _ => Advanced([new SignOffEnded(QuorumOutcome, work.Now)]),
         };
 
     public ImmutableArray<ConsultationEvent> ResumeSignOff() =>
@@ -125,11 +113,11 @@ internal sealed partial record JointResponse
             yield return new(plan.DraftFreeze, () => [new ResponseFrozen(true)]);
         }
 
-        if (
+        var pending =
             State == ResponseState.Signing
-            && reminders.Where(it => it > SigningSince && !(it <= RemindedFor)).ToArray() is [var first, ..] pending
-            && Unanswered.Any()
-        )
+                ? reminders.Where(it => it > SigningSince && (RemindedFor is null || it > RemindedFor)).ToArray()
+                : [];
+        if (pending is [var first, ..] && Unanswered.Any())
         {
             var next = pending.LastOrDefault(it => it <= now, first);
             yield return new(next, () => [new CentresReminded([.. Unanswered], next)]);
@@ -138,9 +126,8 @@ internal sealed partial record JointResponse
         if (IsUnderWay && SignOff == SignOffOutcome.None && Rules.HasStops)
         {
             // One microsecond later, because a verdict at the stop itself is still in time.
-            yield return new(plan.SignOffStop.AddTicks(TimeSpan.TicksPerMicrosecond), () =>
-                EndOfSignOff(plan.SignOffStop)
-            );
+            var afterStop = plan.SignOffStop.AddTicks(TimeSpan.TicksPerMicrosecond);
+            yield return new(afterStop, () => EndOfSignOff(plan.SignOffStop));
         }
     }
 
@@ -183,7 +170,7 @@ internal sealed partial record JointResponse
         var outcome = isSigning ? QuorumOutcome : SignOffOutcome.NotSubmitted;
         SignOffEnded ended = new(outcome, stop);
         return outcome == SignOffOutcome.NotSubmitted
-            ? [ended, new ResponseAbandoned(null) { TellsParties = true }]
+            ? [ended, new ResponseAbandoned(ReasonHash: null) { TellsParties = true }]
             : Advanced([ended]);
     }
 
@@ -230,22 +217,22 @@ internal sealed partial record JointResponse
     /// <summary>A signature must name the current hash of each section that it covers. Hashes given with other verdicts must be current too.</summary>
     private Refusal? CheckRead(CentreVerdict given)
     {
-        int[] missing = given.IsSignature
-            ?
-            [
-                .. Parts
-                    .Where(it => !given.Except.Contains(it.Number) && given.Read.All(read => read.Number != it.Number))
-                    .Select(it => it.Number),
-            ]
-            : [];
-        int[] other =
+        if (given.IsSignature)
+        {
+            var covered = Parts.Select(it => it.Number).Except(given.Except);
+            int[] unread = [.. covered.Except(given.Read.Select(it => it.Number))];
+            if (unread.Length > 0)
+            {
+                return ConsultationRefusals.NotRead(string.Join(", ", unread));
+            }
+        }
+
+        int[] changed =
         [
             .. given
                 .Read.Where(read => Parts.All(it => it.Number != read.Number || it.Hash != read.Hash))
                 .Select(read => read.Number),
         ];
-        return missing is not [] ? ConsultationRefusals.NotRead(string.Join(", ", missing))
-            : other is not [] ? ConsultationRefusals.ChangedSinceRead(string.Join(", ", other))
-            : null;
+        return changed is [] ? null : ConsultationRefusals.ChangedSinceRead(string.Join(", ", changed));
     }
 }

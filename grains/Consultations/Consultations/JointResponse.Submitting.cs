@@ -90,10 +90,17 @@ internal sealed partial record JointResponse
     }
 
     /// <summary>Records a person's confirmation that a finding may be published.</summary>
-    public Decision<ConsultationEvent> Confirm(Caller by, FindingId id, Refusal? cannotWork)
+    public Decision<ConsultationEvent> Confirm(WorkContext work, FindingId id) =>
+        ForStaff(work.By) ?? work.NotOpen ?? ConfirmAs(work.By, id);
+
+    public Refusal? CannotConfirm(WorkContext work, PlacedFinding? finding) =>
+        ForStaff(work.By) ?? work.NotOpen ?? CheckFinding(work.By, finding);
+
+    /// <summary>Confirms a finding within a command that has checked that the consultation accepts work.</summary>
+    private Decision<ConsultationEvent> ConfirmAs(Caller by, FindingId id)
     {
         var finding = Shown(by).FirstOrDefault(it => it.Finding.Id == id);
-        return CannotConfirm(by, finding, cannotWork) switch
+        return (ForStaff(by) ?? CheckFinding(by, finding)) switch
         {
             { } refusal => refusal,
             _ when Confirmed.Contains(id) => Decision.AlreadySo,
@@ -101,13 +108,8 @@ internal sealed partial record JointResponse
         };
     }
 
-    public Refusal? CannotConfirm(Caller by, PlacedFinding? finding, Refusal? cannotWork)
+    private Refusal? CheckFinding(Caller by, PlacedFinding? finding)
     {
-        if ((ForStaff(by) ?? cannotWork) is { } refusal)
-        {
-            return refusal;
-        }
-
         if (finding is null)
         {
             return ConsultationRefusals.NoFinding;
@@ -118,11 +120,9 @@ internal sealed partial record JointResponse
     }
 
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>
-    public Refusal? CannotSubmit(Caller by, Refusal? cannotWork) =>
-        ForLead(by) ?? IfFinished ?? cannotWork ?? CannotFinish;
+    public Refusal? CannotSubmit(WorkContext work) => ForLead(work.By) ?? IfFinished ?? work.NotOpen ?? CannotFinish;
 
-    public Refusal? CannotSubmit(Caller by, NewSubmission request, Refusal? cannotWork) =>
-        CannotSubmit(by, cannotWork) ?? Check(request);
+    public Refusal? CannotSubmit(WorkContext work, NewSubmission request) => CannotSubmit(work) ?? Check(request);
 
     /// <summary>The work goes on where it was, with all its answers.</summary>
     public Decision<ConsultationEvent> DiscardFile(Caller by, DateTimeOffset now) =>
@@ -212,16 +212,10 @@ internal sealed partial record JointResponse
     /// <summary>The organisations that must review findings, if the response waits only for that.</summary>
     [JsonIgnore]
     public ImmutableArray<OrganisationId> BlockedBy =>
-        State != ResponseState.Signing || !IsSigned
-            ? []
-            :
-            [
-                .. OpenFindings
-                    .SelectMany(it =>
-                        it.Centre is { } centre ? [centre] : Sections[it.Section!.Value - 1].Contributors.Prepend(Lead)
-                    )
-                    .Distinct(),
-            ];
+        State == ResponseState.Signing && IsSigned ? [.. OpenFindings.SelectMany(ReviewersOf).Distinct()] : [];
+
+    private IEnumerable<OrganisationId> ReviewersOf(PlacedFinding finding) =>
+        finding.Centre is { } centre ? [centre] : Sections[finding.Section!.Value - 1].Contributors.Prepend(Lead);
 
     /// <summary>
     /// Only a person may confirm a finding. A centre reviews the text of its own verdict. After the sign-off the lead may do so too, so that an inactive centre
@@ -250,16 +244,18 @@ internal sealed partial record JointResponse
         return IsSentNoticePending ? after.TellingOnceSent() : after;
     }
 
-    private JointResponse TellingOnceSent() =>
-        Submission!.Facts.IsUnsent
-            ? this with
-            {
-                IsSentNoticePending = true,
-            }
-            : TellingOfEnd(PartyChangeKind.Sent, Lead) with
-            {
-                IsSentNoticePending = false,
-            };
+    private JointResponse TellingOnceSent()
+    {
+        if (Submission!.Facts.IsUnsent)
+        {
+            return this with { IsSentNoticePending = true };
+        }
+
+        return TellingOfEnd(PartyChangeKind.Sent, Lead) with
+        {
+            IsSentNoticePending = false,
+        };
+    }
 
     private Refusal? Check(NewSubmission request)
     {

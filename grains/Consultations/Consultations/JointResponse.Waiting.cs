@@ -71,11 +71,14 @@ internal sealed partial record JointResponse
     }
 
     /// <summary>True for those who answer comments on a section first: the lead, and the section's contributors unless all participants are.</summary>
-    public bool AnswersFor(OrganisationId organisation, int section) =>
-        organisation == Lead
-        || (
-            Sections[section - 1].Contributors is var writers
-            && writers.Length < Centres.Length
-            && writers.Contains(organisation)
-        );
+    public bool AnswersFor(OrganisationId organisation, int section)
+    {
+        if (organisation == Lead)
+        {
+            return true;
+        }
+
+        var writers = Sections[section - 1].Contributors;
+        return writers.Length < Centres.Length && writers.Contains(organisation);
+    }
 }

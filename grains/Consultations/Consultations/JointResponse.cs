@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
@@ -96,6 +97,8 @@ internal sealed partial record JointResponse
     /// <summary>True if the caller may see the response before its submission.</summary>
     public bool Concerns(Caller by) => IsBegun && Centres.Any(by.MayReadFor);
 
+    public Refusal? CannotRead(Caller by) => Concerns(by) ? null : ConsultationRefusals.NoResponse;
+
     /// <summary>
     /// Starts the response. The consultation's owner can, and every centre that coordinates the national network, which then becomes the owner. Any centre can
     /// lead it.
@@ -122,7 +125,7 @@ internal sealed partial record JointResponse
         }
 
         ImmutableArray<OrganisationId> centres = [.. request.Centres.Prepend(request.Lead).Distinct()];
-        if ((context.Check() ?? Check(request, centres) ?? Check(sections, centres)) is { } invalid)
+        if ((context.CheckCentres() ?? Check(request, centres) ?? Check(sections, centres)) is { } invalid)
         {
             return invalid;
         }
@@ -147,23 +150,22 @@ internal sealed partial record JointResponse
 
     /// <summary>Creates or replaces a section, based on one of its versions; 0 for a new section.</summary>
     public Decision<ConsultationEvent> Write(
-        Caller by,
+        WorkContext work,
         int basedOn,
         Section written,
-        Refusal? cannotWork,
         OrganisationId? replaced = null,
         IEnumerable<FindingId>? confirmed = null
     )
     {
         var current = Sections.FirstOrDefault(it => it.Number == written.Number);
-        if (CannotWrite(by, current, cannotWork) is { } refusal)
+        if (CannotWrite(work, current) is { } refusal)
         {
             return refusal;
         }
 
         var next = NextVersion(current, written);
         var changesContributors = current is not null && !next.Contributors.SequenceEqual(current.Contributors);
-        if (changesContributors && !by.MayEditFor(Lead))
+        if (changesContributors && !work.By.MayEditFor(Lead))
         {
             return ConsultationRefusals.ContributorsAreTheLeads;
         }
@@ -179,22 +181,22 @@ internal sealed partial record JointResponse
             return Decision.AlreadySo;
         }
 
-        return Corrected(by, Written(by, next, replaced), next, confirmed ?? []);
+        return Corrected(work.By, Written(work.By, next, replaced), next, confirmed ?? []);
     }
 
     /// <summary>Why the caller cannot write a section, or add one if it is null; null if they can.</summary>
-    public Refusal? CannotWrite(Caller by, Section? section, Refusal? cannotWork) =>
-        (ForStaff(by) ?? cannotWork) switch
+    public Refusal? CannotWrite(WorkContext work, Section? section) =>
+        (ForStaff(work.By) ?? work.NotOpen) switch
         {
             { } refusal => refusal,
-            _ when IsAsking && by.MayEditFor(Lead) => null,
+            _ when IsAsking && work.By.MayEditFor(Lead) => null,
             _ when State != ResponseState.Drafting => ConsultationRefusals.NotDrafting,
-            _ when section is null => ForLead(by),
-            _ => ForContributor(by, section),
+            _ when section is null => ForLead(work.By),
+            _ => ForContributor(work.By, section),
         };
 
-    public Decision<ConsultationEvent> Freeze(Caller by, Refusal? cannotWork) =>
-        (ForLead(by) ?? cannotWork, State) switch
+    public Decision<ConsultationEvent> Freeze(WorkContext work) =>
+        (ForLead(work.By) ?? work.NotOpen, State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ResponseState.Frozen) => Decision.AlreadySo,
@@ -203,45 +205,34 @@ internal sealed partial record JointResponse
             _ => new ResponseFrozen(false),
         };
 
-    public Decision<ConsultationEvent> BeginSigning(
-        Caller by,
-        ConsultationPlan plan,
-        Refusal? cannotWork,
-        DateTimeOffset now
-    ) =>
-        (ForLead(by) ?? cannotWork, State) switch
+    public Decision<ConsultationEvent> BeginSigning(WorkContext work) =>
+        (ForLead(work.By) ?? work.NotOpen, State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ResponseState.Signing or ResponseState.Ready) => Decision.AlreadySo,
-            _ when Rules.CorrectsWhileAsking && IsUnderWay && HasText => Advanced([new SigningBegun(now)]),
+            _ when Rules.CorrectsWhileAsking && IsUnderWay && HasText => Advanced([new SigningBegun(work.Now)]),
             (_, ResponseState.Drafting) when Rules.CorrectsWhileAsking => ConsultationRefusals.NothingWritten,
             (_, not ResponseState.Frozen) => ConsultationRefusals.NotFrozen,
             _ when Parts.IsEmpty => ConsultationRefusals.NothingWritten,
             _ when OpenAmendments.Any(it => IsPart(it.Section)) => ConsultationRefusals.AmendmentsOpen,
-            _ when now > plan.SignOffStop && !by.IsOperator => ConsultationRefusals.SignOffOver,
-            _ => Advanced([new SigningBegun(now)]),
+            _ when work.Now > work.Plan.SignOffStop && !work.By.IsOperator => ConsultationRefusals.SignOffOver,
+            _ => Advanced([new SigningBegun(work.Now)]),
         };
 
-    public Decision<ConsultationEvent> Reopen(
-        Caller by,
-        string reason,
-        string reasonHash,
-        ConsultationPlan plan,
-        Refusal? cannotWork,
-        DateTimeOffset now
-    ) =>
-        (ForLead(by) ?? cannotWork, State) switch
+    public Decision<ConsultationEvent> Reopen(WorkContext work, string reason, string reasonHash) =>
+        (ForLead(work.By) ?? work.NotOpen, State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ResponseState.Drafting) => Decision.AlreadySo,
             (_, ResponseState.Submitted) => ConsultationRefusals.IsSubmitted,
             _ when string.IsNullOrWhiteSpace(reason) => ConsultationRefusals.NoReason,
-            _ when now > plan.SignOffStop && !by.IsOperator => ConsultationRefusals.SignOffOver,
-            _ => new ResponseReopened(reasonHash, now, now > plan.SignOffStop),
+            _ when work.Now > work.Plan.SignOffStop && !work.By.IsOperator => ConsultationRefusals.SignOffOver,
+            _ => new ResponseReopened(reasonHash, work.Now, work.Now > work.Plan.SignOffStop),
         };
 
-    public Decision<ConsultationEvent> Abandon(Caller by, string reason, string reasonHash) =>
-        (ForLead(by), State) switch
+    public Decision<ConsultationEvent> Abandon(Caller by, string reason, string reasonHash)
+    {
+        Decision<ConsultationEvent> decision = (ForLead(by), State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ResponseState.Abandoned) => Decision.AlreadySo,
@@ -249,6 +240,8 @@ internal sealed partial record JointResponse
             _ when string.IsNullOrWhiteSpace(reason) => ConsultationRefusals.NoReason,
             _ => new ResponseAbandoned(reasonHash) { TellsParties = !LeftToOperator },
         };
+        return decision.Unless(CommandTextFields.ResponseReason.Check(reason));
+    }
 
     public JointResponse With(ConsultationEvent change) =>
         change switch
@@ -350,9 +343,7 @@ internal sealed partial record JointResponse
 
     /// <summary>Why the caller may not work on the response. To outsiders it does not exist.</summary>
     private Refusal? ForStaff(Caller by) =>
-        !Concerns(by) ? ConsultationRefusals.NoResponse
-        : Centres.Any(by.MayEditFor) ? null
-        : CommonRefusals.NotAnEditor;
+        CannotRead(by) ?? (Centres.Any(by.MayEditFor) ? null : CommonRefusals.NotAnEditor);
 
     public Refusal? ForLead(Caller by) =>
         ForStaff(by) ?? (by.MayEditFor(Lead) ? null : ConsultationRefusals.NotTheLead);
@@ -444,7 +435,7 @@ internal sealed partial record JointResponse
         {
             _ when !OneLine.Is(section.Title) => ConsultationRefusals.NoSectionTitle,
             { Bytes: > MostBytes } => ConsultationRefusals.SectionTooLong,
-            { Findings.Length: > ResponseFindings.Most } => ConsultationRefusals.TooManyFindings,
+            { Findings.Length: > ResponseFindings.MaxPerText } => ConsultationRefusals.TooManyFindings,
             _ when !section.Contributors.All(centres.Contains) => ConsultationRefusals.ContributorNotThere,
             _ => null,
         };

@@ -18,7 +18,19 @@ internal sealed record RebasedAmendment(
     StoredText? Text,
     AmendmentCollision? Collision,
     Refusal? Refusal
-);
+)
+{
+    /// <summary>Why the merged text cannot be accepted; null if it can.</summary>
+    /// <param name="previewed">The section's version that the caller saw; null for any.</param>
+    public Refusal? Check(int section, int? previewed) =>
+        Refusal switch
+        {
+            { } invalid => invalid,
+            _ when Collision is not null => ConsultationRefusals.AmendmentConflict,
+            _ when previewed is not null && previewed != Version => ConsultationRefusals.ChangedSinceRead($"{section}"),
+            _ => null,
+        };
+}
 
 /// <summary>Reads and merges amendments and comments. One instance per activation.</summary>
 internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts texts) : IScoped
@@ -46,27 +58,30 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
     public async Task<RebasedAmendment> Carry(
         ConsultationId id,
         OpenAmendment amendment,
-        Section now,
+        Section latest,
         CancellationToken cancellation
     )
     {
-        RebasedAmendment unchanged = new(now.Version, Written: null, Text: null, Collision: null, Refusal: null);
-        var current = await texts.Body(now.Stored, cancellation);
+        RebasedAmendment unchanged = new(latest.Version, Written: null, Text: null, Collision: null, Refusal: null);
+        var current = await texts.Body(latest.Stored, cancellation);
         var merged = await Merged(id, amendment, current, cancellation);
         if (merged is not { Conflict: null })
         {
             return unchanged with { Collision = CollisionOf(merged) };
         }
 
-        var (section, stored, refusal) = ResponseTexts.Section(now.Number, new(now.Title, merged.Text, null));
-        return stored?.Body == current
-            ? unchanged
-            : unchanged with
-            {
-                Written = section,
-                Text = stored,
-                Refusal = refusal,
-            };
+        var (section, stored, refusal) = ResponseTexts.Section(latest.Number, new(latest.Title, merged.Text, null));
+        if (stored?.Body == current)
+        {
+            return unchanged;
+        }
+
+        return unchanged with
+        {
+            Written = section,
+            Text = stored,
+            Refusal = refusal,
+        };
     }
 
     /// <summary>An amendment's changes as a replacement in a version that it collides with; null if there is none to propose.</summary>
@@ -128,13 +143,12 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
     )
     {
         Conditions where = new(("a.consultation =", id.Value), ("a.id >", (long)after), ("a.state =", state?.Word()));
+        var limitParameter = where.Value((long)limit);
         var rows = await readModel.Query(
             where.Of(
                 $"""
                 SELECT a.amendment AS amendment, a.state AS state, a.reason_hash AS reason_hash, j.at AS at, j.person AS person, j.organisation AS organisation
-                FROM response_amendment a JOIN journal j ON j.position = a.seq WHERE {where} ORDER BY a.id LIMIT {where.Value(
-                    (long)limit
-                )}
+                FROM response_amendment a JOIN journal j ON j.position = a.seq WHERE {where} ORDER BY a.id LIMIT {limitParameter}
                 """
             ),
             row =>
@@ -149,22 +163,22 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         var hashes = rows.Select(it => it.Amendment.Stored).Union(rows.Select(it => it.Reason).OfType<string>());
         var read = await texts.Bodies([.. hashes], cancellation);
         var amendments = ImmutableArray.CreateBuilder<AmendmentView>();
-        foreach (var it in rows)
+        foreach (var row in rows)
         {
-            var text = read[it.Amendment.Stored];
+            var text = read[row.Amendment.Stored];
             amendments.Add(
                 new(
-                    it.Amendment.Id,
-                    it.Amendment.Section,
-                    new(it.Amendment.BasedOn, it.Amendment.From, it.Amendment.To, text),
-                    it.State,
-                    it.By.At,
-                    it.By.Person,
-                    it.By.Organisation,
-                    it.Reason is null ? null : read[it.Reason]
+                    row.Amendment.Id,
+                    row.Amendment.Section,
+                    new(row.Amendment.BasedOn, row.Amendment.From, row.Amendment.To, text),
+                    row.State,
+                    row.By.At,
+                    row.By.Person,
+                    row.By.Organisation,
+                    row.Reason is null ? null : read[row.Reason]
                 )
                 {
-                    Renews = it.Amendment.Renews,
+                    Renews = row.Amendment.Renews,
                 }
             );
         }
@@ -199,14 +213,14 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         var read = await texts.Bodies([.. rows.Select(it => it.Stored).Distinct()], cancellation);
         return
         [
-            .. rows.Select(it => new CommentView(
-                it.Id,
-                it.Thread,
-                read[it.Stored],
-                it.By.At,
-                it.By.Person,
-                it.By.Organisation,
-                it.Resolved
+            .. rows.Select(row => new CommentView(
+                row.Id,
+                row.Thread,
+                read[row.Stored],
+                row.By.At,
+                row.By.Person,
+                row.By.Organisation,
+                row.Resolved
             )),
         ];
     }
@@ -240,7 +254,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
                 ),
             cancellation
         );
-        var said = await readModel.Query(
+        var contributions = await readModel.Query(
             $"""
             SELECT c.section AS section, c.id AS id, c.thread AS thread, c.resolved AS resolved, j.organisation AS organisation
             FROM response_comment c JOIN journal j ON j.position = c.seq WHERE c.consultation = {id.Value} ORDER BY c.id
@@ -255,7 +269,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             cancellation
         );
         var asking =
-            from thread in said.GroupBy(it => it.Thread)
+            from thread in contributions.GroupBy(it => it.Thread)
             let first = thread.First()
             where !first.IsSettled && thread.Last().By != organisation
             where
@@ -272,14 +286,15 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
     }
 
     /// <summary>The number of a comment's section; null if there is no such comment.</summary>
-    public async Task<int?> SectionOf(ConsultationId id, int comment, CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"SELECT section FROM response_comment WHERE consultation = {id.Value} AND id = {(long)comment}",
-                row => (int?)row.Long("section"),
-                cancellation
-            )
-        ).SingleOrDefault();
+    public async Task<int?> SectionOf(ConsultationId id, int comment, CancellationToken cancellation)
+    {
+        var sections = await readModel.Query(
+            $"SELECT section FROM response_comment WHERE consultation = {id.Value} AND id = {(long)comment}",
+            row => (int?)row.Long("section"),
+            cancellation
+        );
+        return sections.SingleOrDefault();
+    }
 
     private async Task<HashSet<int>> SectionsWithCollisions(
         ConsultationId id,

@@ -15,55 +15,67 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     private readonly Dictionary<ResponseFormat, Made> _made = [];
 
     /// <summary>The current response, for participants. Uses the organisations' current names, or for a submission those of its time.</summary>
-    public async Task<ResponseFile> Current(Consultation of, ResponseFormat format, CancellationToken cancellation)
+    public async Task<ResponseFile> Current(
+        Consultation consultation,
+        ResponseFormat format,
+        CancellationToken cancellation
+    )
     {
-        var response = of.Response;
-        return response.FinalFile is not { } submission
-                ? await Make(
-                    of,
-                    format,
-                    new(false, of.Deadline),
-                    await Names(response, cancellation),
-                    await Sender(response, null, cancellation),
-                    cancellation
-                )
-            : submission.Format == format && await Submitted(of, cancellation) is { } file ? file
-            : await Make(
-                of,
+        var response = consultation.Response;
+        if (response.FinalFile is not { } submission)
+        {
+            var names = await Names(response, cancellation);
+            var currentSender = await Sender(response, null, cancellation);
+            return await Make(
+                consultation,
                 format,
-                new(true, submission.FixedAt ?? submission.At),
-                submission.Names,
-                await Sender(submission, cancellation),
+                new(false, consultation.Deadline),
+                names,
+                currentSender,
                 cancellation
             );
+        }
+
+        if (submission.Format == format && await Submitted(consultation, cancellation) is { } file)
+        {
+            return file;
+        }
+
+        var sender = await Sender(submission, cancellation);
+        var finishedAt = submission.FixedAt ?? submission.At;
+        return await Make(consultation, format, new(true, finishedAt), submission.Names, sender, cancellation);
     }
 
     /// <summary>The submitted or fixed file, byte for byte; null if it was redacted.</summary>
-    public async Task<ResponseFile?> Submitted(Consultation of, CancellationToken cancellation) =>
-        of.Response.FinalFile is { } submission
-        && await texts.Body(submission.Stored, cancellation) is { Length: > 0 } body
-            ? new(
-                submission.Format,
-                ImmutableCollectionsMarshal.AsImmutableArray(Convert.FromBase64String(body)),
-                submission.Hash
-            )
-            {
-                Title = TitleOf(of),
-            }
-            : null;
+    public async Task<ResponseFile?> Submitted(Consultation consultation, CancellationToken cancellation)
+    {
+        if (consultation.Response.FinalFile is not { } submission)
+        {
+            return null;
+        }
+
+        var body = await texts.Body(submission.Stored, cancellation);
+        if (body.Length == 0)
+        {
+            return null;
+        }
+
+        var content = ImmutableCollectionsMarshal.AsImmutableArray(Convert.FromBase64String(body));
+        return new(submission.Format, content, submission.Hash) { Title = TitleOf(consultation) };
+    }
 
     /// <summary>The file as it would be submitted at the given time.</summary>
     public async Task<(ResponseFile File, ImmutableArray<NamedCentre> Names, StoredText Sender)> Final(
-        Consultation of,
+        Consultation consultation,
         NewSubmission submission,
         DateTimeOffset at,
         CancellationToken cancellation
     )
     {
-        var names = await Names(of.Response, cancellation);
-        var sender = await Sender(of.Response, submission.Contact, cancellation);
+        var names = await Names(consultation.Response, cancellation);
+        var sender = await Sender(consultation.Response, submission.Contact, cancellation);
         return (
-            await Make(of, submission.Format, new(true, at), names, sender, cancellation),
+            await Make(consultation, submission.Format, new(true, at), names, sender, cancellation),
             names,
             WrittenText.Salted(JournalJson.Write(sender))
         );
@@ -73,60 +85,65 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     public static StoredText ToStore(ResponseFile file) =>
         WrittenText.Salted(Convert.ToBase64String(file.Content.AsSpan()));
 
-    private static string TitleOf(Consultation of) =>
-        of.Profile.Kind switch
+    private static string TitleOf(Consultation consultation) =>
+        consultation.Profile.Kind switch
         {
-            JointTextKind.OpEd => of.Profile.Title,
-            JointTextKind.OralHearing => new Wording(of.Response.Language).NotesFor(of.Profile.Title),
-            _ => new Wording(of.Response.Language).ResponseTo(of.Profile.Title),
+            JointTextKind.OpEd => consultation.Profile.Title,
+            JointTextKind.OralHearing => new Wording(consultation.Response.Language).NotesFor(
+                consultation.Profile.Title
+            ),
+            _ => new Wording(consultation.Response.Language).ResponseTo(consultation.Profile.Title),
         };
 
     private static DocumentModel DocumentOf(
-        Consultation of,
+        Consultation consultation,
         ExportedResponse text,
         Dictionary<OrganisationId, string> names
     ) =>
-        of.Profile.Kind switch
+        consultation.Profile.Kind switch
         {
             JointTextKind.OpEd => OpEdDocumentModel.Of(text),
             JointTextKind.OralHearing => ResponseDocumentModel.OfOralHearing(
                 text,
-                of.Profile.HeldAt,
-                [.. of.Response.NamedSpeakers.Select(it => names[it])]
+                consultation.Profile.HeldAt,
+                [.. consultation.Response.NamedSpeakers.Select(it => names[it])]
             ),
             _ => ResponseDocumentModel.Of(text),
         };
 
     /// <summary>The contact details in a submission; none if they were erased, or are from an earlier release.</summary>
-    private async Task<ResponseSender> Sender(Submission of, CancellationToken cancellation) =>
-        of.Facts.Sender is { } stored && await texts.Body(stored, cancellation) is { Length: > 0 } body
+    private async Task<ResponseSender> Sender(Submission submission, CancellationToken cancellation) =>
+        submission.Facts.Sender is { } stored && await texts.Body(stored, cancellation) is { Length: > 0 } body
             ? JournalJson.Read<ResponseSender>(body)
             : ResponseSender.Unknown;
 
     /// <summary>The contact person, and what the lead's profile says. A lead that must not be named has no address.</summary>
     private async Task<ResponseSender> Sender(
-        JointResponse of,
+        JointResponse response,
         ResponseContact? contact,
         CancellationToken cancellation
     )
     {
-        var lead = of.IsLeadSender ? await grains.CentreQueries.Shown(of.Lead, cancellation) : null;
+        var lead = response.IsLeadSender ? await grains.CentreQueries.Shown(response.Lead, cancellation) : null;
         var centre = lead?.Profile.Contact;
         var telephone = contact?.Telephone ?? centre?.Telephone ?? "";
         var email = contact?.Email ?? centre?.Email ?? "";
         return new(centre?.Address ?? "", contact?.Name ?? "", telephone, email);
     }
 
-    private async Task<ImmutableArray<NamedCentre>> Names(JointResponse of, CancellationToken cancellation)
+    private async Task<ImmutableArray<NamedCentre>> Names(JointResponse response, CancellationToken cancellation)
     {
-        OrganisationId[] centres = [.. of.Named.Select(it => it.Centre).Prepend(of.Lead).Union(of.Speakers)];
+        OrganisationId[] centres =
+        [
+            .. response.Named.Select(it => it.Centre).Prepend(response.Lead).Union(response.Speakers),
+        ];
         var names = await grains.NamesOfAny(centres, cancellation);
         return [.. centres.Select(id => new NamedCentre(id, names[id]))];
     }
 
     /// <summary>Renders the file once for concurrent requests, and caches it while memory allows. A long response takes seconds.</summary>
     private Task<ResponseFile> Make(
-        Consultation of,
+        Consultation consultation,
         ResponseFormat format,
         ResponseDay day,
         ImmutableArray<NamedCentre> names,
@@ -135,25 +152,25 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     )
     {
         var cached = _made.GetValueOrDefault(format);
-        if (cached?.UsableFile is { } known && cached.IsMadeFrom(of, day, names, sender))
+        if (cached?.UsableFile is { } known && cached.IsMadeFrom(consultation, day, names, sender))
         {
             return known.WaitAsync(cancellation);
         }
 
-        var file = Make(of, format, day, names, sender);
-        _made[format] = new(of, day, names, sender, new(file));
+        var file = Make(consultation, format, day, names, sender);
+        _made[format] = new(consultation, day, names, sender, new(file));
         return file.WaitAsync(cancellation);
     }
 
     private async Task<ResponseFile> Make(
-        Consultation of,
+        Consultation consultation,
         ResponseFormat format,
         ResponseDay day,
         ImmutableArray<NamedCentre> names,
         ResponseSender sender
     )
     {
-        var jointResponse = of.Response;
+        var jointResponse = consultation.Response;
         var shown = jointResponse.ShowsVerdicts ? jointResponse.Named.ToArray() : [];
 
         // Empty sections are not in the letter, and the others are numbered in its order.
@@ -171,9 +188,9 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         var name = names.ToDictionary(one => one.Id, one => one.Name);
         ExportedResponse response = new(
             jointResponse.Language,
-            TitleOf(of),
-            of.Profile.Issuer,
-            of.Profile.Reference ?? "",
+            TitleOf(consultation),
+            consultation.Profile.Issuer,
+            consultation.Profile.Reference ?? "",
             LeadOf(jointResponse, name),
             day,
             [
@@ -203,20 +220,20 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         };
 
         // On the thread pool, because a long response takes a while and the grain serves others meanwhile.
-        var content = await Task.Run(() => ExportFile.Of(DocumentOf(of, response, name), Word(format)));
+        var content = await Task.Run(() => ExportFile.Of(DocumentOf(consultation, response, name), Word(format)));
         return new(
             format,
             ImmutableCollectionsMarshal.AsImmutableArray(content),
             new(Convert.ToHexStringLower(SHA256.HashData(content)))
         )
         {
-            Title = TitleOf(of),
+            Title = TitleOf(consultation),
         };
     }
 
     /// <summary>A response submitted for its signatories only names nobody else, not even the lead.</summary>
-    private static string LeadOf(JointResponse of, Dictionary<OrganisationId, string> names) =>
-        of.IsLeadSender ? names[of.Lead] : "";
+    private static string LeadOf(JointResponse response, Dictionary<OrganisationId, string> names) =>
+        response.IsLeadSender ? names[response.Lead] : "";
 
     private static ExportFormat Word(ResponseFormat format) =>
         format switch
@@ -250,10 +267,10 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         public Task<ResponseFile>? UsableFile => File.TryGetTarget(out var file) && !file.IsFaulted ? file : null;
 
         public bool IsMadeFrom(
-            Consultation of,
+            Consultation consultation,
             ResponseDay day,
             ImmutableArray<NamedCentre> names,
             ResponseSender sender
-        ) => ReferenceEquals(Of, of) && Day == day && Names.SequenceEqual(names) && Sender == sender;
+        ) => ReferenceEquals(Of, consultation) && Day == day && Names.SequenceEqual(names) && Sender == sender;
     }
 }

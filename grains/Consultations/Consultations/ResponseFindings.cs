@@ -26,7 +26,7 @@ internal sealed record PlacedFinding(KnownFinding Finding, int? Section, Organis
 internal sealed class ResponseFindings(IFindingsKey key) : ISingleton
 {
     /// <summary>The maximum number of findings in a text. A text with more is a list of people and is refused.</summary>
-    public const int Most = 500;
+    public const int MaxPerText = 500;
 
     /// <summary>Returns the section with its findings. Runs on the thread pool, because a long text takes a while.</summary>
     public Task<Section> In(ConsultationId id, Section section, string text) =>

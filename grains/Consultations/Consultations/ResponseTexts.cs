@@ -101,19 +101,18 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
         var refusal = points.Any(it => string.IsNullOrWhiteSpace(it.Asked))
             ? ConsultationRefusals.NothingAsked
             : words.Select(it => it.Asked.Refusal ?? it.Note.Refusal).FirstOrDefault(it => it is not null);
-        return refusal is not null
-            ? ([], [], refusal)
-            : (
-                [
-                    .. words.Select(it => new StoredPoint(
-                        it.Asked.Stored[0].Hash,
-                        it.Outcome,
-                        it.Note.Stored.FirstOrDefault()?.Hash
-                    )),
-                ],
-                [.. words.SelectMany(it => it.Asked.Stored.AddRange(it.Note.Stored))],
-                null
-            );
+        if (refusal is not null)
+        {
+            return ([], [], refusal);
+        }
+
+        var hashed = words.Select(point => new StoredPoint(
+            point.Asked.Stored[0].Hash,
+            point.Outcome,
+            point.Note.Stored.FirstOrDefault()?.Hash
+        ));
+        var stored = words.SelectMany(it => it.Asked.Stored.AddRange(it.Note.Stored));
+        return ([.. hashed], [.. stored], null);
     }
 
     /// <inheritdoc cref="TextCache.Keep"/>

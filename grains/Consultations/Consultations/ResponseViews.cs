@@ -10,13 +10,18 @@ namespace NetworkBackend.Consultations;
 /// <summary>The views of a consultation and its response, depending on the caller's permissions.</summary>
 internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : IScoped
 {
-    public ConsultationView View(ConsultationId id, Versioned<Consultation> of, Caller by, bool coordinates = false)
+    public ConsultationView View(
+        ConsultationId id,
+        Versioned<Consultation> current,
+        Caller by,
+        bool coordinates = false
+    )
     {
-        var consultation = of.State;
+        var consultation = current.State;
         return new(
             Id: id,
             Revision: consultation.Revision,
-            Version: consultation.Response.Concerns(by) ? of.Version : 0,
+            Version: consultation.Response.Concerns(by) ? current.Version : 0,
             State: consultation.State,
             Owner: consultation.Owner,
             Profile: consultation.Profile,
@@ -36,41 +41,23 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
 
     public async Task<ResponseView> View(
         ConsultationId id,
-        Versioned<Consultation> of,
+        Versioned<Consultation> current,
         Caller by,
         CancellationToken cancellation
     )
     {
-        var response = of.State.Response;
-        var isOpen = of.State.NotOpenTo(by, clock.GetUtcNow()) is null;
-        AllowedActions allowed = new(of.State, by, clock.GetUtcNow());
+        var response = current.State.Response;
+        var isOpen = current.State.NotOpenTo(by, clock.GetUtcNow()) is null;
+        AllowedActions allowed = new(current.State, by, clock.GetUtcNow());
         var verdicts = ImmutableArray.CreateBuilder<VerdictView>();
         foreach (var centre in response.Centres)
         {
-            var given = response.Verdicts.FirstOrDefault(one => one.Centre == centre);
-            var shows = given is not null && (response.ShowsVerdicts || by.Organisation == centre);
-            var words = shows && given?.TextHash is { } hash ? await texts.Body(hash, cancellation) : null;
-            verdicts.Add(
-                shows
-                    ? new(centre, given!.Verdict, true, given.At, given.Except, words, response.LapsedOn(given))
-                    {
-                        IsForEarlierHeadline = given.IsForEarlierHeadline,
-                    }
-                    : new(
-                        centre,
-                        Verdict.None,
-                        given is { IsForEarlierHeadline: false },
-                        given?.At,
-                        Except: [],
-                        Text: null,
-                        LapsedSections: []
-                    )
-            );
+            verdicts.Add(await VerdictOf(response, centre, by, cancellation));
         }
 
         return new(
             Consultation: id,
-            Version: of.Version,
+            Version: current.Version,
             State: response.State,
             Lead: response.Lead,
             Centres: response.Centres,
@@ -87,7 +74,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             Deleted = [.. response.Deleted.Select(section => section.Summary)],
             Kind = response.Kind,
             Speakers = response.Speakers,
-            Characters = of.State.IsOpEd ? await Characters(response, cancellation) : null,
+            Characters = current.State.IsOpEd ? await Characters(response, cancellation) : null,
             CanEndSigning = response.ShowsVerdicts && response.CanEndSigning,
             IsSignOffOver = response.SignOff != SignOffOutcome.None,
             LeadFinishes = response.LeadFinishes,
@@ -98,7 +85,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             IsAsking = response.IsAsking,
             IsStoppedByClock = response.IsStoppedByClock,
             IfFinished = response.CanBeFinished && response.ShowsVerdicts ? Preview(response) : null,
-            TakesComments = isOpen && response.IsDiscussed && clock.GetUtcNow() <= of.State.Plan.CommentStop,
+            TakesComments = isOpen && response.IsDiscussed && clock.GetUtcNow() <= current.State.Plan.CommentStop,
             TakesVerdicts = isOpen && response.TakesVerdicts,
             FixedFile = response.FixedFile?.Hash,
             Actions = allowed.OnResponse(),
@@ -111,20 +98,20 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
     /// <summary>The submission. Its receipt is shown to participants only.</summary>
     public async Task<SubmissionView> View(
         ConsultationId id,
-        Consultation of,
+        Consultation consultation,
         Caller by,
         CancellationToken cancellation
     )
     {
-        var submission = of.Response.FinalFile!;
-        var isFull = of.Response.Concerns(by);
+        var submission = consultation.Response.FinalFile!;
+        var isFull = consultation.Response.Concerns(by);
         var facts = submission.Facts;
         var words = await texts.Bodies([.. submission.Texts()], cancellation);
-        var statements = await PrintedStatements(of, cancellation);
+        var statements = await PrintedStatements(consultation, cancellation);
         var names = submission.Names.ToDictionary(one => one.Id, one => one.Name);
         return new(
             Consultation: id,
-            Revision: of.Revision,
+            Revision: consultation.Revision,
             Format: submission.Format,
             Hash: submission.Hash,
             Bytes: submission.Bytes,
@@ -133,8 +120,8 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             Receipt: isFull && facts.Receipt is { } receipt ? words[receipt] : null,
             Reference: facts.Reference is { } reference ? words[reference] : null,
             PublishedUrl: facts.PublishedUrl,
-            Sections: [.. of.Response.Parts.Select(section => section.Summary)],
-            Signatories: [.. of.Response.Named.Select(SignatoryOf)],
+            Sections: [.. consultation.Response.Parts.Select(section => section.Summary)],
+            Signatories: [.. consultation.Response.Named.Select(SignatoryOf)],
             Update: SubmissionAnnouncement.IdFor(id),
             Outcome:
             [
@@ -147,11 +134,11 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             IsFull: isFull
         )
         {
-            Speakers = [.. of.Response.NamedSpeakers],
-            IsTitleErased = of.IsTitleErased,
-            IsFileErased = of.Response.Redacted.Contains(submission.Stored),
-            LeadFinishes = of.Response.LeadFinishes,
-            PrintsAbstentionAsNo = of.Response.Rules.PrintsAbstentionAsNo,
+            Speakers = [.. consultation.Response.NamedSpeakers],
+            IsTitleErased = consultation.IsTitleErased,
+            IsFileErased = consultation.Response.Redacted.Contains(submission.Stored),
+            LeadFinishes = consultation.Response.LeadFinishes,
+            PrintsAbstentionAsNo = consultation.Response.Rules.PrintsAbstentionAsNo,
             IsUnsent = facts.IsUnsent,
             SentAt = facts.SentAt ?? submission.At,
         };
@@ -159,9 +146,38 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
         Signatory SignatoryOf(CentreVerdict given) =>
             new(given.Centre, names[given.Centre], given.Verdict, given.At, given.Except)
             {
-                IsForEarlierDraft = !of.Response.LapsedOn(given).IsEmpty,
+                IsForEarlierDraft = !consultation.Response.LapsedOn(given).IsEmpty,
                 Statement = statements.GetValueOrDefault(given.Centre),
             };
+    }
+
+    private async ValueTask<VerdictView> VerdictOf(
+        JointResponse response,
+        OrganisationId centre,
+        Caller by,
+        CancellationToken cancellation
+    )
+    {
+        var given = response.Verdicts.FirstOrDefault(it => it.Centre == centre);
+        if (given is null || response.VerdictShownTo(by, centre) is null)
+        {
+            var hasAnswered = given is { IsForEarlierHeadline: false };
+            return new(centre, Verdict.None, hasAnswered, given?.At, Except: [], Text: null, LapsedSections: []);
+        }
+
+        var statement = given.TextHash is { } hash ? await texts.Body(hash, cancellation) : null;
+        return new(
+            centre,
+            given.Verdict,
+            HasAnswered: true,
+            given.At,
+            given.Except,
+            statement,
+            response.LapsedOn(given)
+        )
+        {
+            IsForEarlierHeadline = given.IsForEarlierHeadline,
+        };
     }
 
     private static FinishPreview Preview(JointResponse response) =>
@@ -196,15 +212,15 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
         ]);
     }
 
-    private Forecast Forecast(Consultation of)
+    private Forecast Forecast(Consultation consultation)
     {
-        var response = of.Response;
+        var response = consultation.Response;
         return new(
             response.ShowsVerdicts ? response.Signatures.Count() : null,
             response.Quorum.AtLeast,
             response.ShowsVerdicts ? response.Centres.Length - response.Unanswered.Count() : response.Verdicts.Length,
             response.Centres.Length,
-            Oslo.DaysBetween(clock.GetUtcNow(), of.Milestones.SignOffStop)
+            Oslo.DaysBetween(clock.GetUtcNow(), consultation.Milestones.SignOffStop)
         );
     }
 }

@@ -8,10 +8,10 @@ namespace NetworkBackend.Consultations;
 /// <summary>Reads earlier versions of a section.</summary>
 internal static class SectionHistory
 {
+    private static readonly string eventTexts = EventTexts.Of("j");
+
     private static readonly string events = $"""
-        SELECT j.type AS type, j.payload AS payload, {EventTexts.Of(
-            "j"
-        )} AS texts FROM response_section s JOIN journal j ON j.position = s.seq
+        SELECT j.type AS type, j.payload AS payload, {eventTexts} AS texts FROM response_section s JOIN journal j ON j.position = s.seq
         WHERE s.consultation = @p0 AND s.number = @p1
         """;
 

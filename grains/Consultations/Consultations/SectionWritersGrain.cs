@@ -4,6 +4,7 @@ using NetworkBackend.Members;
 
 namespace NetworkBackend.Consultations;
 
+/// <summary>Holds, in memory only, who is editing a section.</summary>
 [GrainType("section-writers")]
 internal sealed class SectionWritersGrain(TimeProvider clock) : Grain, ISectionWritersGrain
 {

@@ -72,9 +72,12 @@ internal sealed record SendingFacts(
             stored.Channel ?? Channel,
             stored.Receipt ?? Receipt,
             stored.Reference ?? Reference,
-            stored.PublishedUrl is null ? PublishedUrl
-                : stored.PublishedUrl.Length == 0 ? null
-                : stored.PublishedUrl,
+            stored.PublishedUrl switch
+            {
+                null => PublishedUrl,
+                "" => null,
+                var url => url,
+            },
             Sender
         )
         {

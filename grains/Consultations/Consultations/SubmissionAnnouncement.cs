@@ -11,18 +11,18 @@ internal static class SubmissionAnnouncement
     /// <summary>The id of the consultation's only announcement.</summary>
     public static UpdateId IdFor(ConsultationId id) => new($"upd-{Digest.Of($"announcement of {id}", 20)}");
 
-    public static UpdateText Of(Consultation of, Submission submission)
+    public static UpdateText Of(Consultation consultation, Submission submission)
     {
         var names = submission.Names.ToDictionary(it => it.Id, it => MarkdownEscapes.Of(it.Name));
-        var signatures = of.Response.Named.Where(it => it.IsSignature).ToArray();
-        Wording wording = new(of.Response.Language);
+        var signatures = consultation.Response.Named.Where(it => it.IsSignature).ToArray();
+        Wording wording = new(consultation.Response.Language);
         var signed = wording.Enumerate([
             .. signatures.Select(it => it.IsReservation ? wording.Reserving(names[it.Centre]) : names[it.Centre]),
         ]);
-        var issuer = MarkdownEscapes.Of(of.Profile.Issuer);
-        var title = MarkdownEscapes.Of(of.Profile.Title);
-        Phrases say = new(of.Response.Language);
-        var (label, sentence) = of.Profile.Kind switch
+        var issuer = MarkdownEscapes.Of(consultation.Profile.Issuer);
+        var title = MarkdownEscapes.Of(consultation.Profile.Title);
+        Phrases say = new(consultation.Response.Language);
+        var (label, sentence) = consultation.Profile.Kind switch
         {
             JointTextKind.OpEd => (
                 say["Kronikk", "Op-ed"],
@@ -57,6 +57,10 @@ internal static class SubmissionAnnouncement
                 ]
             ),
         };
-        return new(of.Response.Language, WrittenText.Title($"{label}: {of.Profile.Title}"), $"{sentence}\n");
+        return new(
+            consultation.Response.Language,
+            WrittenText.Title($"{label}: {consultation.Profile.Title}"),
+            $"{sentence}\n"
+        );
     }
 }

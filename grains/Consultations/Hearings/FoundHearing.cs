@@ -128,9 +128,12 @@ internal static partial class HearingReader
             .CountBy(it => it.Value)
             .OrderByDescending(it => it.Value)
             .ToArray();
-        return named is [var only] ? only.Key
-            : named is [var first, var second, ..] && first.Value > second.Value ? first.Key
-            : null;
+        return named switch
+        {
+            [var only] => only.Key,
+            [var first, var second, ..] when first.Value > second.Value => first.Key,
+            _ => null,
+        };
     }
 
     private static string UnknownIssuer(Uri list) =>
@@ -142,18 +145,15 @@ internal static partial class HearingReader
     public static DateTime? DeadlineOf(string html)
     {
         var words = Blanks().Replace(Tag().Replace(html, " "), " ");
-        return Deadline().Match(words) is not { Success: true } found ? null
-            : found.Groups["month"] is { Success: true, Value: var name }
-                ? Day(
-                    found.Groups["day"].Value,
-                    Months.IndexOf(name.ToLowerInvariant()) + 1,
-                    found.Groups["year"].Value
-                )
-            : Day(
-                found.Groups["day"].Value,
-                int.Parse(found.Groups["number"].ValueSpan, CultureInfo.InvariantCulture),
-                found.Groups["year"].Value
-            );
+        if (Deadline().Match(words) is not { Success: true } found)
+        {
+            return null;
+        }
+
+        var month = found.Groups["month"] is { Success: true, Value: var name }
+            ? Months.IndexOf(name.ToLowerInvariant()) + 1
+            : int.Parse(found.Groups["number"].ValueSpan, CultureInfo.InvariantCulture);
+        return Day(found.Groups["day"].Value, month, found.Groups["year"].Value);
     }
 
     /// <summary>The case number on a hearing's page; null if there is none.</summary>
@@ -166,33 +166,33 @@ internal static partial class HearingReader
     private static ImmutableArray<string> Months { get; } = [
         "januar", "februar", "mars", "april", "mai", "juni", "juli", "august", "september", "oktober", "november", "desember"];
 
-    private static DateTime? Day(string day, int month, string year) =>
-        DateTime.TryParseExact(
+    private static DateTime? Day(string day, int month, string year)
+    {
+        var isDate = DateTime.TryParseExact(
             $"{day}.{month}.{year}",
             "d.M.yyyy",
             CultureInfo.InvariantCulture,
             DateTimeStyles.None,
             out var at
-        )
-            ? at.AddHours(23).AddMinutes(59)
-            : null;
+        );
+        return isDate ? at.AddHours(23).AddMinutes(59) : null;
+    }
 
     private static ImmutableArray<FoundHearing>? OfStortinget(string json)
     {
         try
         {
             using var document = JsonDocument.Parse(json);
-            return
+            if (
                 !document.RootElement.TryGetProperty("horinger_liste", out var list)
                 || list.ValueKind != JsonValueKind.Array
-                ? null
-                :
-                [
-                    .. list.EnumerateArray()
-                        .Where(it => it.ValueKind == JsonValueKind.Object)
-                        .Select(OfStortinget)
-                        .OfType<FoundHearing>(),
-                ];
+            )
+            {
+                return null;
+            }
+
+            var hearings = list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.Object);
+            return [.. hearings.Select(OfStortinget).OfType<FoundHearing>()];
         }
         catch (JsonException)
         {
@@ -211,8 +211,8 @@ internal static partial class HearingReader
             .. cases.SelectMany(it => new[] { Text(it, "sak_korttittel"), Text(it, "sak_tittel") }).OfType<string>(),
         ];
         var committee =
-            hearing.TryGetProperty("komite", out var its) && its.ValueKind == JsonValueKind.Object
-                ? Text(its, "navn")
+            hearing.TryGetProperty("komite", out var listed) && listed.ValueKind == JsonValueKind.Object
+                ? Text(listed, "navn")
                 : null;
         var isWritten = hearing.TryGetProperty("skriftlig", out var written) && written.ValueKind == JsonValueKind.True;
         var toTakePart = isWritten ? null : Time(Text(hearing, "anmodningsfrist_dato_tid"));
@@ -221,23 +221,26 @@ internal static partial class HearingReader
         var status = Text(hearing, "horing_status");
         var isCancelled = string.Equals(status, "Avlyst", StringComparison.OrdinalIgnoreCase);
         var isComing = deadline is not null && status != "Avholdt";
-        return Text(hearing, "id") is not { } id || titles is not [var title, ..] || !(isComing || isCancelled)
-            ? null
-            : new(
-                new($"{Stortinget}{Uri.EscapeDataString(id)}"),
-                title,
-                committee is null ? "Stortinget" : $"Stortinget, {committee}",
-                cases.Select(it => Text(it, "sak_henvisning")).FirstOrDefault(it => it is not null),
-                deadline
-            )
-            {
-                Subject = string.Join(' ', [.. titles, committee]),
-                IsOral = toTakePart is not null,
-                NotesDeadline = toTakePart is null ? null : forNotes,
-                HeldAt = toTakePart is null ? null : FirstSitting(hearing),
-                IsCancelled = isCancelled,
-                HasOwnId = true,
-            };
+        if (Text(hearing, "id") is not { } id || titles is not [var title, ..] || !(isComing || isCancelled))
+        {
+            return null;
+        }
+
+        return new(
+            new($"{Stortinget}{Uri.EscapeDataString(id)}"),
+            title,
+            committee is null ? "Stortinget" : $"Stortinget, {committee}",
+            cases.Select(it => Text(it, "sak_henvisning")).FirstOrDefault(it => it is not null),
+            deadline
+        )
+        {
+            Subject = string.Join(' ', [.. titles, committee]),
+            IsOral = toTakePart is not null,
+            NotesDeadline = toTakePart is null ? null : forNotes,
+            HeldAt = toTakePart is null ? null : FirstSitting(hearing),
+            IsCancelled = isCancelled,
+            HasOwnId = true,
+        };
     }
 
     private static DateTimeOffset? FirstSitting(JsonElement hearing)
@@ -248,33 +251,35 @@ internal static partial class HearingReader
         return sittings.Min(it => Time(Text(it, "tidspunkt"))) ?? Time(Text(hearing, "start_dato"));
     }
 
-    private static string? Text(JsonElement of, string name) =>
-        !of.TryGetProperty(name, out var value) ? null
-        : (
-            value.ValueKind switch
-            {
-                JsonValueKind.String => value.GetString(),
-                JsonValueKind.Number => value.GetRawText(),
-                _ => null,
-            }
-        )?.Trim()
-            is { Length: > 0 } text
-            ? text
-        : null;
+    private static string? Text(JsonElement element, string name)
+    {
+        if (!element.TryGetProperty(name, out var value))
+        {
+            return null;
+        }
+
+        var text = value.ValueKind switch
+        {
+            JsonValueKind.String => value.GetString(),
+            JsonValueKind.Number => value.GetRawText(),
+            _ => null,
+        };
+        return string.IsNullOrWhiteSpace(text) ? null : text.Trim();
+    }
 
     /// <summary>Parses a date in .NET's old JSON format, <c>/Date(1760565600000+0200)/</c>. The year 1 means that there is none.</summary>
-    private static DateTimeOffset? Time(string? text) =>
-        text is not null
-        && DotNetDate().Match(text) is { Success: true } found
-        && long.TryParse(
-            found.Groups[1].ValueSpan,
-            NumberStyles.None,
-            CultureInfo.InvariantCulture,
-            out var milliseconds
-        )
-        && milliseconds < 4_102_444_800_000
-            ? DateTimeOffset.FromUnixTimeMilliseconds(milliseconds)
-            : null;
+    private static DateTimeOffset? Time(string? text)
+    {
+        const long StartOf2100 = 4_102_444_800_000;
+        if (text is null || DotNetDate().Match(text) is not { Success: true } found)
+        {
+            return null;
+        }
+
+        var digits = found.Groups[1].ValueSpan;
+        var isNumber = long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var milliseconds);
+        return isNumber && milliseconds < StartOf2100 ? DateTimeOffset.FromUnixTimeMilliseconds(milliseconds) : null;
+    }
 
     [GeneratedRegex(@"^/Date\((\d{1,13})(?:[+-]\d{4})?\)/$")]
     private static partial Regex DotNetDate();

@@ -251,18 +251,22 @@ internal sealed partial class HearingWatch(
         HearingReader.DeadlineOf(page) is { } local ? Oslo.InstantAt(local) : null;
 
     /// <summary>The first centre that coordinates the national network; null if there is none.</summary>
-    private async Task<OrganisationId?> Coordinator(CancellationToken cancellation) =>
-        await GrainFactory.National(cancellation) is [var national, ..]
-        && await GrainFactory.NetworkQueries.Members(
+    private async Task<OrganisationId?> Coordinator(CancellationToken cancellation)
+    {
+        if (await GrainFactory.National(cancellation) is not [var national, ..])
+        {
+            return null;
+        }
+
+        var coordinators = await GrainFactory.NetworkQueries.Members(
             national.Id,
             new(MembershipState.Active, "coordinator"),
             null,
             1,
             cancellation
-        )
-            is [var first]
-            ? first.Member
-            : null;
+        );
+        return coordinators is [var first] ? first.Member : null;
+    }
 
     /// <summary>Derives the id from the URL, so that a hearing is registered only once, also after a crash.</summary>
     private static ConsultationId IdOf(Uri address) => new($"con-{Digest.Of(address.AbsoluteUri, 24)}");

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.PersonalData;
 
@@ -37,19 +38,27 @@ internal static class Example
     public static readonly Consultation Discovered = Consultation.None.After(
         Consultation.None.Discover(Editor(Kbt), Found, NothingMissing, Noon)
     );
-    public static readonly Consultation Opened = Discovered.After(Discovered.Open(Editor(Kbt), Noon));
+    public static readonly Consultation Opened = Discovered.After(Discovered.Open(Editor(Kbt), Noon, NothingMissing));
     public static readonly Consultation Begun = Begin(TwoOfThree);
     public static readonly Consultation Signing = Begun
         .Frozen()
-        .After(it => it.BeginSigning(Editor(Kbt), Begun.Plan, null, Noon));
+        .After(it => it.BeginSigning(Work(Editor(Kbt), Begun.Plan)));
 
-    public static Caller Reader(OrganisationId of) => new(null, of, Role.Reader, [], null);
+    public static Caller Reader(OrganisationId of) => TestCaller.Reader(of);
 
-    public static Caller Editor(OrganisationId of) => new(null, of, Role.Editor, [], null);
+    public static Caller Editor(OrganisationId of) => TestCaller.Editor(of);
 
-    public static Caller Leader(OrganisationId of) => new(null, of, Role.Leader, [], null);
+    public static Caller Leader(OrganisationId of) => TestCaller.Leader(of);
 
-    public static Caller Person(OrganisationId of) => new(new("per-k3v9x2m7q4w8"), of, Role.Editor, [], null);
+    public static Caller Person(OrganisationId of) => TestCaller.Editor(of, new("per-k3v9x2m7q4w8"));
+
+    /// <summary>By default at noon, without time limits, on a consultation that accepts work.</summary>
+    public static WorkContext Work(
+        Caller by,
+        ConsultationPlan? plan = null,
+        DateTimeOffset? now = null,
+        Refusal? notOpen = null
+    ) => new(by, now ?? Noon, plan ?? Planning.Unlimited, notOpen);
 
     public static Section Section(int number, string text, params ImmutableArray<OrganisationId> contributors)
     {
@@ -82,7 +91,7 @@ internal static class Example
     }
 
     public static Consultation Frozen(this Consultation consultation) =>
-        consultation.After(response => response.Freeze(Editor(consultation.Response.Lead), null));
+        consultation.After(response => response.Freeze(Work(Editor(consultation.Response.Lead))));
 
     /// <summary>A verdict on the text as it is.</summary>
     public static CentreVerdict Says(
@@ -111,7 +120,7 @@ internal static class Example
         CentreVerdict verdict,
         string? text = null,
         DateTimeOffset? now = null
-    ) => consultation.Response.Judge(Leader(verdict.Centre), verdict, text, consultation.Plan, null, now ?? Noon);
+    ) => consultation.Response.Judge(Work(Leader(verdict.Centre), consultation.Plan, now ?? Noon), verdict, text);
 
     public static Consultation Signed(this Consultation consultation, params OrganisationId[] centres) =>
         centres.Aggregate(consultation, (state, centre) => state.After(state.Judge(state.Says(centre))));
@@ -147,10 +156,9 @@ internal static class Example
         string text
     ) =>
         consultation.Response.Write(
-            Editor(by),
+            Work(Editor(by)),
             consultation.Response.Sections[number - 1].Version,
-            Section(number, text),
-            null
+            Section(number, text)
         );
 
     public static Consultation After(this Consultation consultation, Decision<ConsultationEvent> decision) =>

@@ -37,7 +37,7 @@ public class RestoringAResponse
 
     [Fact]
     public void hands_the_lead_over_again() =>
-        Assert.Equal(Varres, Restored(backup.Response.HandOver(Leader(Kbt), Varres)).Lead);
+        Assert.Equal(Varres, Restored(backup.Response.HandOver(Work(Leader(Kbt)), Varres, isCentre: true)).Lead);
 
     private static JointResponse Restored(Decision<ConsultationEvent> lost)
     {

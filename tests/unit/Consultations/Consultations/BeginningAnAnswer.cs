@@ -11,8 +11,10 @@ public class BeginningAnAnswer
     [Fact]
     public void is_for_every_coordinating_centre_until_one_has_begun()
     {
-        Assert.Equal("consultation.not_owner", Word(Discovered.Open(Editor(Varres), Noon)));
-        var opened = Discovered.After(Discovered.Open(Editor(Varres), Noon, coordinates: true));
+        Assert.Equal("consultation.not_owner", Word(Discovered.Open(Editor(Varres), Noon, NothingMissing)));
+        var opened = Discovered.After(
+            Discovered.Open(Editor(Varres), Noon, NothingMissing with { Coordinates = true })
+        );
         var begun = opened.After(it =>
             it.Begin(Editor(Varres), opened, response, new([], Coordinates: true), [Section(1, "Ja.")], Noon)
         );
@@ -20,7 +22,18 @@ public class BeginningAnAnswer
         Assert.Equal((Varres, Varres), (begun.Owner, begun.Response.Lead));
         Assert.Equal(
             "consultation.not_owner",
-            Word(begun.Change(Editor(Sagatun), null, new("Ny", null, null, null, null, null, null), Noon, true))
+            Word(
+                begun.Change(
+                    Editor(Sagatun),
+                    null,
+                    new("Ny", null, null, null, null, null, null),
+                    Noon,
+                    NothingMissing with
+                    {
+                        Coordinates = true,
+                    }
+                )
+            )
         );
     }
 
@@ -32,7 +45,7 @@ public class BeginningAnAnswer
         Assert.Equal("role.editor_required", Word(Discovered.Decline(Reader(Kbt), Kbt)));
         var declined = Discovered.After(Discovered.Decline(Editor(Kbt), Kbt));
         Assert.Equal("so", Word(declined.Decline(Editor(Kbt), Kbt)));
-        Assert.Equal("yes", Word(declined.Open(Editor(Varres), Noon, coordinates: true)));
+        Assert.Equal("yes", Word(declined.Open(Editor(Varres), Noon, NothingMissing with { Coordinates = true })));
         Assert.Empty(declined.After(declined.Reconsider(Editor(Kbt), Kbt)).Declined);
         Assert.Equal("so", Word(Discovered.Reconsider(Editor(Kbt), Kbt)));
     }
@@ -42,8 +55,11 @@ public class BeginningAnAnswer
     {
         var closed = Discovered.After(Discovered.Close(Editor(Kbt)));
         Assert.Equal("consultation.is_closed", Word(closed.Decline(Editor(Kbt), Kbt)));
-        Assert.Equal(ConsultationState.Open, closed.After(closed.Open(Editor(Varres), Noon, coordinates: true)).State);
-        Assert.Equal("consultation.is_closed", Word(closed.Open(Editor(Kbt), Deadline.AddDays(1))));
+        Assert.Equal(
+            ConsultationState.Open,
+            closed.After(closed.Open(Editor(Varres), Noon, NothingMissing with { Coordinates = true })).State
+        );
+        Assert.Equal("consultation.is_closed", Word(closed.Open(Editor(Kbt), Deadline.AddDays(1), NothingMissing)));
     }
 
     [Theory]
@@ -90,9 +106,9 @@ public class BeginningAnAnswer
         );
         Assert.Equal(
             "yes",
-            Word(begun.Response.Comment(Editor(Bikuben), 1, null, "Nei.", "hash", begun.Plan, null, now.AddHours(20)))
+            Word(begun.Response.Comment(Work(Editor(Bikuben), begun.Plan, now.AddHours(20)), 1, null, "Nei.", "hash"))
         );
-        var signing = begun.Frozen().After(it => it.BeginSigning(Editor(Kbt), begun.Plan, null, now.AddDays(1)));
+        var signing = begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), begun.Plan, now.AddDays(1))));
         Assert.Equal("yes", Word(signing.Judge(signing.Says(Bikuben), now: now.AddDays(2))));
     }
 }
@@ -112,7 +128,13 @@ public class WaitingForSignatures
     {
         var now = Signing.Plan.SignOffStop.AddDays(-10);
         var moved = Signing.After(
-            Signing.Change(Editor(Kbt), null, new(null, null, null, new(now.AddDays(1), null), null, null, null), now)
+            Signing.Change(
+                Editor(Kbt),
+                null,
+                new(null, null, null, new(now.AddDays(1), null), null, null, null),
+                now,
+                NothingMissing
+            )
         );
         Assert.DoesNotContain(moved.Due(now).Events, it => it is SignOffEnded);
         Assert.Equal("yes", Word(moved.Judge(moved.Says(Varres), now: now.AddHours(5))));
@@ -132,13 +154,13 @@ public class WaitingForSignatures
     [Fact]
     public void ends_when_the_lead_has_enough()
     {
-        Assert.Equal("response.not_ready", Word(Begun.Response.EndSigning(Editor(Kbt), null, Noon)));
-        Assert.Equal("response.not_ready", Word(Signing.Signed(Kbt).Response.EndSigning(Editor(Kbt), null, Noon)));
+        Assert.Equal("response.not_ready", Word(Begun.Response.EndSigning(Work(Editor(Kbt)))));
+        Assert.Equal("response.not_ready", Word(Signing.Signed(Kbt).Response.EndSigning(Work(Editor(Kbt)))));
         var enough = Signing.Signed(Kbt, Varres);
-        Assert.Equal("response.not_lead", Word(enough.Response.EndSigning(Editor(Varres), null, Noon)));
-        var ended = enough.After(it => it.EndSigning(Editor(Kbt), null, Noon));
+        Assert.Equal("response.not_lead", Word(enough.Response.EndSigning(Work(Editor(Varres)))));
+        var ended = enough.After(it => it.EndSigning(Work(Editor(Kbt))));
         Assert.Equal(ResponseState.Ready, ended.Response.State);
-        Assert.Equal("so", Word(ended.Response.EndSigning(Editor(Kbt), null, Noon)));
+        Assert.Equal("so", Word(ended.Response.EndSigning(Work(Editor(Kbt)))));
         Assert.Equal("yes", Word(ended.Submit()));
     }
 }

@@ -10,12 +10,12 @@ public class ChangingTheParties
 {
     private static readonly Consultation ended = Signing
         .Signed(Kbt, Varres)
-        .After(it => it.EndSigning(Editor(Kbt), null, Noon));
+        .After(it => it.EndSigning(Work(Editor(Kbt))));
 
     [Fact]
     public void lets_a_new_party_write_what_all_write()
     {
-        var divided = Begun.After(it => it.Write(Editor(Kbt), 1, Section(2, "Vår del.", Varres), null));
+        var divided = Begun.After(it => it.Write(Work(Editor(Kbt)), 1, Section(2, "Vår del.", Varres)));
         var joined = divided.After(Add(divided, Sagatun));
 
         Assert.Equal("yes", Word(joined.Write(Sagatun, 1, "Nytt.")));
@@ -33,12 +33,12 @@ public class ChangingTheParties
         var submitted = ended.After(ended.Submit());
         var full = Begun with { Response = Begun.Response with { Centres = [.. Enumerable.Repeat(Kbt, 201)] } };
 
+        Assert.Equal("response.not_lead", Word(Begun.Response.AddParty(Work(Leader(Varres), Begun.Plan), Sagatun)));
+        Assert.Equal("response.not_lead", Word(Begun.Response.HandOver(Work(Leader(Varres)), Varres, isCentre: true)));
         Assert.Equal(
-            "response.not_lead",
-            Word(Begun.Response.AddParty(Leader(Varres), Sagatun, Begun.Plan, null, Noon))
+            "response.not_a_party",
+            Word(Begun.Response.HandOver(Work(Caller.System), Sagatun, isCentre: true))
         );
-        Assert.Equal("response.not_lead", Word(Begun.Response.HandOver(Leader(Varres), Varres)));
-        Assert.Equal("response.not_a_party", Word(Begun.Response.HandOver(Caller.System, Sagatun)));
         Assert.Equal(
             "response.not_your_party",
             Word(Begun.RemoveParty(Leader(Bikuben), Varres, new([], Begun.Response)))
@@ -51,7 +51,7 @@ public class ChangingTheParties
                 Add(submitted, Sagatun),
                 submitted.Leave(Leader(Varres), Varres),
                 TakeOff(submitted, Bikuben),
-                submitted.Response.HandOver(Editor(Kbt), Varres),
+                submitted.Response.HandOver(Work(Editor(Kbt)), Varres, isCentre: true),
             ],
             it => Assert.Equal("response.is_submitted", Word(it))
         );
@@ -70,19 +70,21 @@ public class ChangingTheParties
     [Fact]
     public void leaves_a_former_owner_no_say()
     {
-        var handed = Begun.After(it => it.HandOver(Editor(Kbt), Varres));
+        var handed = Begun.After(it => it.HandOver(Work(Editor(Kbt)), Varres, isCentre: true));
         var left = handed.After(handed.Leave(Leader(Kbt), Kbt));
 
         Assert.Equal(
             "consultation.not_owner",
-            Word(left.Change(Leader(Kbt), null, ConsultationChange.None with { Title = "Ny" }, Noon))
+            Word(left.Change(Leader(Kbt), null, ConsultationChange.None with { Title = "Ny" }, Noon, NothingMissing))
         );
     }
 
     [Fact]
     public void keeps_a_change_new_that_came_while_the_others_were_read()
     {
-        var twice = Begun.After(Add(Begun, Sagatun)).After(it => it.HandOver(Editor(Kbt), Sagatun));
+        var twice = Begun
+            .After(Add(Begun, Sagatun))
+            .After(it => it.HandOver(Work(Editor(Kbt)), Sagatun, isCentre: true));
         var seen = twice.After(it => it.SeePartyChanges(Editor(Varres), Varres, 1)).Response;
 
         Assert.Equal(new(PartyChangeKind.Leads, Sagatun), Assert.Single(seen.UnseenBy(Varres)));
@@ -142,5 +144,5 @@ public class ChangingTheParties
         text.RemoveParty(Editor(Kbt), party, new([], text.Response));
 
     private static Decision<ConsultationEvent> Add(Consultation to, OrganisationId party) =>
-        to.Response.AddParty(Editor(Kbt), party, to.Plan, null, Noon);
+        to.Response.AddParty(Work(Editor(Kbt), to.Plan), party);
 }

@@ -18,7 +18,9 @@ public class CorrectingTheHeadline
         {
             var text = Reopened(leadFinishes) with { Profile = Profile with { Reference = read } };
 
-            var changed = text.After(text.Change(Editor(Kbt), null, renumbering with { Reference = printed }, Noon));
+            var changed = text.After(
+                text.Change(Editor(Kbt), null, renumbering with { Reference = printed }, Noon, NothingMissing)
+            );
 
             Assert.Equal(staysSigned, changed.Response.Signatures.Any());
             Assert.Equal(staysSigned, changed.CheckHeadline(fromOldPage) is null);
@@ -38,7 +40,7 @@ public class CorrectingTheHeadline
     {
         var late = Late(leadFinishes: true);
 
-        var changed = late.After(late.Change(Editor(Kbt), null, renumbering, dayAfter));
+        var changed = late.After(late.Change(Editor(Kbt), null, renumbering, dayAfter, NothingMissing));
 
         Assert.Equal(("26/2", ConsultationState.Closed), (changed.Profile.Reference, changed.State));
         Assert.Empty(changed.Response.Signatures);
@@ -48,10 +50,13 @@ public class CorrectingTheHeadline
     public void a_late_correction_is_refused_where_the_text_takes_none()
     {
         var abandoned = Late(leadFinishes: true).After(it => it.Abandon(Editor(Kbt), "For sent", "hash"));
-        var handedOver = Late(leadFinishes: true).After(it => it.HandOver(Editor(Kbt), Varres));
+        var handedOver = Late(leadFinishes: true).After(it => it.HandOver(Work(Editor(Kbt)), Varres, isCentre: true));
 
         Assert.All([Late(leadFinishes: false), abandoned, handedOver], it =>
-            Assert.Equal("consultation.is_closed", Word(it.Change(Editor(Kbt), null, renumbering, dayAfter)))
+            Assert.Equal(
+                "consultation.is_closed",
+                Word(it.Change(Editor(Kbt), null, renumbering, dayAfter, NothingMissing))
+            )
         );
     }
 
@@ -64,7 +69,7 @@ public class CorrectingTheHeadline
     private static Consultation Reopened(bool leadFinishes) =>
         Begin(TwoOfThree, leadFinishes: leadFinishes)
             .Frozen()
-            .After(it => it.BeginSigning(Editor(Kbt), Planning.Unlimited, null, Noon))
+            .After(it => it.BeginSigning(Work(Editor(Kbt), Planning.Unlimited)))
             .Signed(Varres)
-            .After(it => it.Reopen(Editor(Kbt), "Feil sak", "hash", Planning.Unlimited, null, Noon));
+            .After(it => it.Reopen(Work(Editor(Kbt), Planning.Unlimited), "Feil sak", "hash"));
 }

@@ -9,9 +9,9 @@ namespace NetworkBackend.Tests.Consultations;
 public class DiscussingAResponse
 {
     private static readonly Consultation discussed = Begun
-        .After(it => it.Write(Editor(Kbt), 1, Section(1, "Vi støtter forslaget.", Varres), null))
-        .After(it => it.Propose(Editor(Bikuben), new(0, 1, 1, 0, 2, "stored"), Begun.Plan, null, Noon))
-        .After(it => it.Comment(Editor(Bikuben), 1, null, "Er vi enige?", "stored", Begun.Plan, null, Noon));
+        .After(it => it.Write(Work(Editor(Kbt)), 1, Section(1, "Vi støtter forslaget.", Varres)))
+        .After(it => it.Propose(Work(Editor(Bikuben), Begun.Plan), new(0, 1, 1, 0, 2, "stored")))
+        .After(it => it.Comment(Work(Editor(Bikuben), Begun.Plan), 1, null, "Er vi enige?", "stored"));
 
     private static readonly DateTimeOffset stop = discussed.Plan.CommentStop;
 
@@ -96,11 +96,8 @@ public class DiscussingAResponse
             outcome,
             Word(
                 discussed.Response.Propose(
-                    Editor(Varres),
-                    new(0, section, version, 0, 2, "stored"),
-                    discussed.Plan,
-                    null,
-                    Noon
+                    Work(Editor(Varres), discussed.Plan),
+                    new(0, section, version, 0, 2, "stored")
                 )
             )
         );
@@ -114,9 +111,7 @@ public class DiscussingAResponse
     public void says_something_about_a_section(int section, int? thread, string text, string outcome) =>
         Assert.Equal(
             outcome,
-            Word(
-                discussed.Response.Comment(Editor(Varres), section, thread, text, "stored", discussed.Plan, null, Noon)
-            )
+            Word(discussed.Response.Comment(Work(Editor(Varres), discussed.Plan), section, thread, text, "stored"))
         );
 
     [Theory]
@@ -124,7 +119,7 @@ public class DiscussingAResponse
     [InlineData(1, "yes")]
     [InlineData(2, "comment.not_found")]
     public void settles_what_somebody_said(int comment, string outcome) =>
-        Assert.Equal(outcome, Word(discussed.Response.Resolve(Editor(Varres), comment, null)));
+        Assert.Equal(outcome, Word(discussed.Response.Resolve(Work(Editor(Varres)), comment)));
 
     [Theory]
     [InlineData("accept")]
@@ -155,20 +150,20 @@ public class DiscussingAResponse
 
     [Fact]
     public void rejects_with_a_reason() =>
-        Assert.Equal("response.no_reason", Word(discussed.Response.Reject(Editor(Varres), 1, " ", "hash", null)));
+        Assert.Equal("response.no_reason", Word(discussed.Response.Reject(Work(Editor(Varres)), 1, " ", "hash")));
 
     [Fact]
     public void accepts_into_the_version_that_it_was_carried_to()
     {
         var carried = Section(1, "Ni støtter forslaget.") with { Title = "En annen" };
-        Assert.Equal("section.written_meanwhile", Word(discussed.Response.Accept(Editor(Varres), 1, 1, carried, null)));
-        var accepted = discussed.After(it => it.Accept(Editor(Varres), 1, 2, carried, null)).Response;
+        Assert.Equal("section.written_meanwhile", Word(discussed.Response.Accept(Work(Editor(Varres)), 1, 1, carried)));
+        var accepted = discussed.After(it => it.Accept(Work(Editor(Varres)), 1, 2, carried)).Response;
         Assert.Equal(
             (3, carried.Hash, "Del 1"),
             (accepted.Sections[0].Version, accepted.Sections[0].Hash, accepted.Sections[0].Title)
         );
         Assert.Equal([Varres], accepted.Sections[0].Contributors.AsEnumerable());
-        var already = Assert.Single(discussed.Response.Accept(Editor(Varres), 1, 2, null, null).Events);
+        var already = Assert.Single(discussed.Response.Accept(Work(Editor(Varres)), 1, 2, null).Events);
         Assert.Equal(new AmendmentAccepted(1), already);
     }
 
@@ -199,16 +194,24 @@ public class DiscussingAResponse
         return step switch
         {
             "propose" => consultation.Response.Propose(
-                by,
-                new(0, 1, 2, 0, 2, "stored"),
-                consultation.Plan,
-                notOpen,
-                now
+                Work(by, consultation.Plan, now, notOpen),
+                new(0, 1, 2, 0, 2, "stored")
             ),
-            "comment" => consultation.Response.Comment(by, 1, 1, "Ja.", "stored", consultation.Plan, notOpen, now),
-            "resolve" => consultation.Response.Resolve(by, 1, notOpen),
-            "accept" => consultation.Response.Accept(by, 1, 2, Section(1, "Ni støtter forslaget."), notOpen),
-            _ => consultation.Response.Reject(by, 1, "Nei", "hash", notOpen),
+            "comment" => consultation.Response.Comment(
+                Work(by, consultation.Plan, now, notOpen),
+                1,
+                1,
+                "Ja.",
+                "stored"
+            ),
+            "resolve" => consultation.Response.Resolve(Work(by, notOpen: notOpen), 1),
+            "accept" => consultation.Response.Accept(
+                Work(by, notOpen: notOpen),
+                1,
+                2,
+                Section(1, "Ni støtter forslaget.")
+            ),
+            _ => consultation.Response.Reject(Work(by, notOpen: notOpen), 1, "Nei", "hash"),
         };
     }
 }

@@ -32,7 +32,7 @@ public class ExtendingTheSignOff
     [Fact]
     public void a_sign_off_that_the_lead_ended_stays_over()
     {
-        var ended = Signing.Signed(Kbt, Varres).After(it => it.EndSigning(Editor(Kbt), null, Noon));
+        var ended = Signing.Signed(Kbt, Varres).After(it => it.EndSigning(Work(Editor(Kbt))));
 
         Assert.False(Changed(ended, laterStop, lastEvening).Response.TakesVerdicts);
     }
@@ -49,6 +49,6 @@ public class ExtendingTheSignOff
     private static Consultation Changed(Consultation text, ConsultationChange change, DateTimeOffset now)
     {
         var stopped = text.After(text.Due(now));
-        return stopped.After(stopped.Change(Editor(Kbt), basedOn: null, change, now));
+        return stopped.After(stopped.Change(Editor(Kbt), basedOn: null, change, now, NothingMissing));
     }
 }

@@ -67,7 +67,7 @@ public class FinishingByTheLead
     [Fact]
     public void a_sign_off_that_a_program_ended_takes_no_correction()
     {
-        var ended = asked.Signed(Varres).After(it => it.EndSigning(Editor(Kbt), null, Noon));
+        var ended = asked.Signed(Varres).After(it => it.EndSigning(Work(Editor(Kbt))));
 
         Assert.Equal("response.not_drafting", Word(ended.Write(Kbt, 1, "Nei.")));
     }
@@ -83,7 +83,7 @@ public class FinishingByTheLead
         Assert.Equal("yes", Correct(Person(Kbt), finding));
 
         string Correct(Caller by, params FindingId[] confirmed) =>
-            Word(asked.Response.Write(by, 1, written, cannotWork: null, confirmed: confirmed));
+            Word(asked.Response.Write(Work(by), 1, written, confirmed: confirmed));
     }
 
     [Theory, InlineData(IfMissed.DoNotSubmit, "response.not_ready"), InlineData(IfMissed.SubmitForSigners, "yes")]
@@ -114,7 +114,7 @@ public class FinishingByTheLead
             .After(asked.Judge(verdict, "Ikke alt."))
             .After(it => it.Abandon(Editor(Kbt), "For sent", "hash"))
             .After(it => it.Redact(Editor(Kbt), redaction, [erased]))
-            .After(it => it.Reopen(Editor(Kbt), "Likevel", "hash", Planning.Unlimited, cannotWork: null, Noon));
+            .After(it => it.Reopen(Work(Editor(Kbt), Planning.Unlimited), "Likevel", "hash"));
 
         Assert.Equal(isSigned, resumed.Response.Signatures.Any());
     }
@@ -130,7 +130,7 @@ public class FinishingByTheLead
             .Signed(Varres)
             .After(it => it.Abandon(Editor(Kbt), "For sent", "hash"))
             .After(it => it.Redact(Editor(Kbt), redaction, [section.Stored]))
-            .After(it => it.Reopen(Editor(Kbt), "Likevel", "hash", Planning.Unlimited, cannotWork: null, Noon));
+            .After(it => it.Reopen(Work(Editor(Kbt), Planning.Unlimited), "Likevel", "hash"));
 
         Assert.Empty(resumed.Response.Signatures);
     }
@@ -163,7 +163,7 @@ public class FinishingByTheLead
         Assert.False(StaysSigned(later with { Reference = "27/999" }));
 
         bool StaysSigned(ConsultationChange change) =>
-            text.After(text.Change(Editor(Kbt), basedOn: null, change, now)).Response.Signatures.Any();
+            text.After(text.Change(Editor(Kbt), basedOn: null, change, now, NothingMissing)).Response.Signatures.Any();
     }
 
     [Theory, InlineData(Verdict.Dissent, "Nei."), InlineData(Verdict.Abstain, null)]
@@ -182,7 +182,7 @@ public class FinishingByTheLead
     {
         var signed = asked.Signed(Varres);
         var change = ConsultationChange.None with { Title = "Mer tvang" };
-        var renamed = signed.After(signed.Change(Editor(Kbt), basedOn: null, change, Noon));
+        var renamed = signed.After(signed.Change(Editor(Kbt), basedOn: null, change, Noon, NothingMissing));
 
         var corrected = Corrected(renamed.Signed(Varres), "Vi avviser forslaget.");
 
@@ -205,7 +205,7 @@ public class FinishingByTheLead
     private static Consultation Corrected(Consultation text, string words) => text.After(text.Write(Kbt, 1, words));
 
     private static Consultation Asked(Quorum quorum) =>
-        Begin(quorum, leadFinishes: true).After(it => it.BeginSigning(Editor(Kbt), Planning.Unlimited, null, Noon));
+        Begin(quorum, leadFinishes: true).After(it => it.BeginSigning(Work(Editor(Kbt), Planning.Unlimited)));
 
     private static ResponseStep[] TasksOf(OrganisationId party, Consultation text) =>
         [.. ResponseTasks.Of(text, party, isAsked: false, Noon)];

@@ -13,7 +13,7 @@ public class FixingTheFile
     private static readonly Caller lead = Editor(Kbt);
     private static readonly DateTimeOffset nextYear = Deadline.AddYears(1);
     private static readonly Consultation signed = Begin(TwoOfThree, leadFinishes: true)
-        .After(it => it.BeginSigning(lead, Planning.Unlimited, null, Noon))
+        .After(it => it.BeginSigning(Work(lead, Planning.Unlimited)))
         .Signed(Kbt, Varres);
 
     private static readonly Consultation finished = signed.After(signed.FixFile());
@@ -43,7 +43,7 @@ public class FixingTheFile
         Assert.Empty(ActionsBesideSending(Leader(Varres)));
         var none = ConsultationChange.None;
         Assert.All([none with { Title = "Ny" }, none with { Issuer = "Ny" }, none with { Reference = "Ny" }], it =>
-            Assert.Equal("response.file_fixed", Word(finished.Change(Caller.System, null, it, Noon)))
+            Assert.Equal("response.file_fixed", Word(finished.Change(Caller.System, null, it, Noon, NothingMissing)))
         );
 
         static IEnumerable<ResponseAction> ActionsBesideSending(Caller by) =>

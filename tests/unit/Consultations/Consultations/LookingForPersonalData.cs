@@ -33,22 +33,22 @@ public class LookingForPersonalData
         var signed = Sign(found).Signed(Kbt, Varres, Bikuben);
         Assert.Equal(ResponseState.Signing, signed.Response.State);
         Assert.Equal("response.findings_open", Word(signed.Submit()));
-        Assert.Equal("finding.person_required", Word(signed.Response.Confirm(Editor(Kbt), finding, null)));
-        Assert.Equal("finding.not_found", Word(signed.Response.Confirm(Person(Kbt), new("fnd-aaaaaaaaaaaa"), null)));
-        Assert.Equal("response.not_found", Word(signed.Response.Confirm(Person(Sagatun), finding, null)));
-        var confirmed = signed.After(it => it.Confirm(Person(Kbt), finding, null));
+        Assert.Equal("finding.person_required", Word(signed.Response.Confirm(Work(Editor(Kbt)), finding)));
+        Assert.Equal("finding.not_found", Word(signed.Response.Confirm(Work(Person(Kbt)), new("fnd-aaaaaaaaaaaa"))));
+        Assert.Equal("response.not_found", Word(signed.Response.Confirm(Work(Person(Sagatun)), finding)));
+        var confirmed = signed.After(it => it.Confirm(Work(Person(Kbt)), finding));
         Assert.Equal(ResponseState.Ready, confirmed.Response.State);
-        Assert.Equal("so", Word(confirmed.Response.Confirm(Person(Varres), finding, null)));
+        Assert.Equal("so", Word(confirmed.Response.Confirm(Work(Person(Varres)), finding)));
     }
 
     [Fact]
     public void is_for_those_who_write_it()
     {
-        var narrow = Begun.After(it => it.Write(Editor(Kbt), 1, Section(1, Called, Bikuben), null));
+        var narrow = Begun.After(it => it.Write(Work(Editor(Kbt)), 1, Section(1, Called, Bikuben)));
         var id = narrow.Response.Findings.Single().Finding.Id;
-        Assert.Equal("section.not_contributor", Word(narrow.Response.Confirm(Person(Varres), id, null)));
-        Assert.Equal("yes", Word(narrow.Response.Confirm(Person(Bikuben), id, null)));
-        Assert.Equal("yes", Word(narrow.Response.Confirm(Person(Kbt), id, null)));
+        Assert.Equal("section.not_contributor", Word(narrow.Response.Confirm(Work(Person(Varres)), id)));
+        Assert.Equal("yes", Word(narrow.Response.Confirm(Work(Person(Bikuben)), id)));
+        Assert.Equal("yes", Word(narrow.Response.Confirm(Work(Person(Kbt)), id)));
     }
 
     [Fact]
@@ -62,8 +62,8 @@ public class LookingForPersonalData
         var answered = signing.After(signing.Judge(dissent, Called));
         var id = answered.Response.Findings.Single().Finding.Id;
         Assert.Equal(ResponseState.Signing, answered.Response.State);
-        Assert.Equal("finding.others_words", Word(answered.Response.Confirm(Person(Kbt), id, null)));
-        Assert.Equal(ResponseState.Ready, answered.After(it => it.Confirm(Person(Bikuben), id, null)).Response.State);
+        Assert.Equal("finding.others_words", Word(answered.Response.Confirm(Work(Person(Kbt)), id)));
+        Assert.Equal(ResponseState.Ready, answered.After(it => it.Confirm(Work(Person(Bikuben)), id)).Response.State);
     }
 
     [Fact]
@@ -78,7 +78,7 @@ public class LookingForPersonalData
         var placedFinding = hidden.Response.Findings.Single();
         Assert.Empty(hidden.Response.Shown(Editor(Kbt)));
         Assert.Equal([placedFinding], hidden.Response.Shown(Editor(Bikuben)));
-        Assert.Equal("finding.not_found", Word(hidden.Response.Confirm(Person(Kbt), placedFinding.Finding.Id, null)));
+        Assert.Equal("finding.not_found", Word(hidden.Response.Confirm(Work(Person(Kbt)), placedFinding.Finding.Id)));
     }
 
     [Fact]
@@ -88,7 +88,7 @@ public class LookingForPersonalData
         var over = signed.After(signed.Due(signed.Plan.SignOffStop.AddDays(1)));
         Assert.Equal((ResponseState.Signing, SignOffOutcome.Met), (over.Response.State, over.Response.SignOff));
         Assert.Equal("response.findings_open", Word(over.Submit()));
-        Assert.Equal(ResponseState.Ready, over.After(it => it.Confirm(Person(Kbt), finding, null)).Response.State);
+        Assert.Equal(ResponseState.Ready, over.After(it => it.Confirm(Work(Person(Kbt)), finding)).Response.State);
     }
 
     /// <summary>Who says no and does nothing more has not the last word on what the others signed.</summary>
@@ -115,7 +115,7 @@ public class LookingForPersonalData
         {
             Assert.Equal(
                 ResponseState.Ready,
-                over.After(it => it.Confirm(Person(Kbt), it.Findings.Single().Finding.Id, null)).Response.State
+                over.After(it => it.Confirm(Work(Person(Kbt)), it.Findings.Single().Finding.Id)).Response.State
             );
         }
     }
@@ -160,7 +160,7 @@ public class LookingForPersonalData
         };
         var reopened = Signing
             .After(Signing.Judge(dissent, Called))
-            .After(it => it.Reopen(Editor(Kbt), "Uenighet", "hash", Signing.Plan, null, Noon));
+            .After(it => it.Reopen(Work(Editor(Kbt), Signing.Plan), "Uenighet", "hash"));
         Assert.Equal(
             ResponseState.Frozen,
             reopened.After(Advance(reopened, Person(Kbt), LockingStep.Freeze)).Response.State
@@ -172,8 +172,8 @@ public class LookingForPersonalData
         Caller by,
         LockingStep step,
         params FindingId[] confirmed
-    ) => state.Response.Advance(by, new(step, [.. confirmed]), state.Plan, cannotWork: null, Noon);
+    ) => state.Response.Advance(Work(by, state.Plan), new(step, [.. confirmed]));
 
     private static Consultation Sign(Consultation begun) =>
-        begun.Frozen().After(it => it.BeginSigning(Editor(Kbt), begun.Plan, null, Noon));
+        begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), begun.Plan)));
 }

@@ -37,7 +37,8 @@ public class PlanningBack
                 Editor(Kbt),
                 null,
                 new(null, null, null, new(Deadline.AddDays(14), null), null, null, null),
-                Noon
+                Noon,
+                NothingMissing
             )
         );
         Assert.Equal(
@@ -81,7 +82,7 @@ public class WhatTheClockDoes
     {
         var later = Begun.Plan.DraftFreeze.AddDays(1);
         var frozen = Begun.After(Begun.Due(later));
-        var reopened = frozen.After(it => it.Reopen(Editor(Kbt), "Nytt forslag", "hash", frozen.Plan, null, later));
+        var reopened = frozen.After(it => it.Reopen(Work(Editor(Kbt), frozen.Plan, later), "Nytt forslag", "hash"));
         Assert.Equal("so", Word(reopened.Due(later.AddDays(1))));
         Assert.Equal(ResponseState.Drafting, reopened.Response.State);
     }
@@ -113,7 +114,7 @@ public class WhatTheClockDoes
     public void reminds_of_nothing_that_passed_before_the_signing_and_once_of_what_passed_since()
     {
         var reminders = Planning.Reminders(Deadline, PlanRule.Usual);
-        var late = Begun.Frozen().After(it => it.BeginSigning(Editor(Kbt), Begun.Plan, null, reminders[0].AddHours(1)));
+        var late = Begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), Begun.Plan, reminders[0].AddHours(1))));
         Assert.Equal("so", Word(late.Due(reminders[0].AddHours(2))));
         var missed = Assert.IsType<CentresReminded>(Assert.Single(Signing.Due(reminders[2].AddHours(1)).Events));
         Assert.Equal(reminders[2], missed.For);
@@ -128,7 +129,8 @@ public class WhatTheClockDoes
                 Editor(Kbt),
                 null,
                 new(null, null, null, new(Deadline.AddDays(30), null), null, null, null),
-                Deadline.AddDays(1)
+                Deadline.AddDays(1),
+                NothingMissing
             )
         );
         Assert.Equal(ConsultationState.Open, moved.State);
@@ -140,7 +142,8 @@ public class WhatTheClockDoes
                     Editor(Kbt),
                     null,
                     new(null, null, null, new(Deadline.AddDays(30), null), null, null, null),
-                    Noon
+                    Noon,
+                    NothingMissing
                 )
             )
         );
@@ -150,13 +153,14 @@ public class WhatTheClockDoes
     public void decides_when_the_stop_is_moved_to_before_the_drafting_began()
     {
         var later = Noon.AddDays(50);
-        var reopened = Signing.After(it => it.Reopen(Editor(Kbt), "Nytt", "hash", Signing.Plan, null, later));
+        var reopened = Signing.After(it => it.Reopen(Work(Editor(Kbt), Signing.Plan, later), "Nytt", "hash"));
         var moved = reopened.After(
             reopened.Change(
                 Editor(Kbt),
                 null,
                 new(null, null, null, new(later.AddDays(1), null), null, null, PlanRule.Usual),
-                later
+                later,
+                NothingMissing
             )
         );
         Assert.Equal(ResponseState.Abandoned, moved.After(moved.Due(later)).Response.State);
@@ -178,7 +182,8 @@ public class WhatTheClockDoes
                 by,
                 null,
                 new(null, null, null, new(Deadline.AddYears(3), null), null, null, null),
-                Deadline.AddYears(2)
+                Deadline.AddYears(2),
+                NothingMissing
             )
         );
         Assert.Equal(ConsultationState.Closed, moved.After(moved.Due(Deadline.AddYears(4))).State);
@@ -207,11 +212,11 @@ public class WhatTheClockDoes
     {
         var reopened = Signing
             .Signed(Varres, Bikuben)
-            .After(it => it.Reopen(Editor(Kbt), "Feil tall", "hash", Signing.Plan, null, Noon));
+            .After(it => it.Reopen(Work(Editor(Kbt), Signing.Plan), "Feil tall", "hash"));
         var again = reopened
             .After(reopened.Write(Kbt, 2, "Vi har store innvendinger."))
             .Frozen()
-            .After(it => it.BeginSigning(Editor(Kbt), Signing.Plan, null, Noon));
+            .After(it => it.BeginSigning(Work(Editor(Kbt), Signing.Plan)));
         var reminder = Planning.Reminders(again.Deadline, again.Rule)[0];
         Assert.Equal(
             [Kbt, Varres, Bikuben],

@@ -121,8 +121,11 @@ public class RandomHistories
             _random.Next(25) switch
             {
                 < 5 => Write(),
-                5 => Take("freeze", Response.Freeze(Editor(_lead), ClosedRefusal)),
-                6 or 7 => Take("sign", Response.BeginSigning(Editor(_lead), _it.Plan, ClosedRefusal, _now)),
+                5 => Take("freeze", Response.Freeze(Work(Editor(_lead), notOpen: ClosedRefusal))),
+                6 or 7 => Take(
+                    "sign",
+                    Response.BeginSigning(Work(Editor(_lead), _it.Plan, _now, notOpen: ClosedRefusal))
+                ),
                 8 or 9 or 10 => Judge(),
                 11 => Take("reopen", _it.Reopen(Editor(_lead), "Nytt", "hash", _now)),
                 12 => Clock(),
@@ -137,7 +140,8 @@ public class RandomHistories
                         Editor(_lead),
                         null,
                         new(null, null, null, new(_now.AddDays(_random.Next(5, 90)), null), null, null, null),
-                        _now
+                        _now,
+                        NothingMissing
                     )
                 ),
             };
@@ -237,7 +241,11 @@ public class RandomHistories
             var what = Response.IsAsking && by == _lead ? "correct" : "write";
             return Take(
                 what,
-                Response.Write(Editor(isNew ? _lead : by), basedOn, Section(number, text), ClosedRefusal),
+                Response.Write(
+                    Work(Editor(isNew ? _lead : by), notOpen: ClosedRefusal),
+                    basedOn,
+                    Section(number, text)
+                ),
                 () =>
                 {
                     if (isNew)
@@ -269,12 +277,9 @@ public class RandomHistories
             return Take(
                 "judge",
                 Response.Judge(
-                    Leader(centre),
+                    Work(Leader(centre), _it.Plan, _now, notOpen: ClosedRefusal),
                     given,
-                    verdict == Verdict.Dissent || isReservation ? "Vi er uenige." : null,
-                    _it.Plan,
-                    ClosedRefusal,
-                    _now
+                    verdict == Verdict.Dissent || isReservation ? "Vi er uenige." : null
                 ),
                 () => _said[centre] = (verdict, except, read)
             );
@@ -285,14 +290,18 @@ public class RandomHistories
             var centre = centres[_random.Next(centres.Length)];
             if (!_parties.Contains(centre))
             {
-                return Take("add", Response.AddParty(Editor(_lead), centre, _it.Plan, ClosedRefusal, _now), () =>
-                    _parties.Add(centre)
+                return Take(
+                    "add",
+                    Response.AddParty(Work(Editor(_lead), _it.Plan, _now, notOpen: ClosedRefusal), centre),
+                    () => _parties.Add(centre)
                 );
             }
 
             if (_random.Next(2) == 0)
             {
-                return Take("hand-over", Response.HandOver(Editor(_lead), centre), () => _lead = centre);
+                return Take("hand-over", Response.HandOver(Work(Editor(_lead)), centre, isCentre: true), () =>
+                    _lead = centre
+                );
             }
 
             return Take("leave", _it.Leave(Leader(centre), centre), () =>
@@ -314,7 +323,11 @@ public class RandomHistories
                 _ => ConsultationChange.None with { Reference = other },
             };
             var fillsIn = change.Reference is not null && _it.Profile.Reference is "";
-            return Take("rename", _it.Change(Editor(_lead), null, change, _now), fillsIn ? null : _said.Clear);
+            return Take(
+                "rename",
+                _it.Change(Editor(_lead), null, change, _now, NothingMissing),
+                fillsIn ? null : _said.Clear
+            );
         }
 
         private string FinishOrSend()
@@ -336,7 +349,7 @@ public class RandomHistories
             var open = Response.Findings.Where(it => !Response.Confirmed.Contains(it.Finding.Id)).ToArray();
             return open is []
                 ? "nothing found"
-                : Take("confirm", Response.Confirm(Person(_lead), open[0].Finding.Id, null), () =>
+                : Take("confirm", Response.Confirm(Work(Person(_lead)), open[0].Finding.Id), () =>
                     _confirmed.Add(open[0].Section!.Value)
                 );
         }

@@ -46,17 +46,26 @@ public class RefusingWorkOnAJointText
         var closedByHand = submitted.After(submitted.Close(lead));
         var late = Deadline.AddDays(1);
 
-        Refuses(NotTheOwner, Signing.Change(Editor(Varres), 99, renaming with { Deadline = skippedHour }, Noon));
-        Refuses(notATime, Signing.Change(lead, 99, renaming with { Deadline = skippedHour, Issuer = "" }, Noon));
-        Refuses(notATime, Signing.Change(lead, 99, renaming with { HeldAt = skippedHour }, Noon));
-        Refuses(notATime, Signing.Change(lead, 99, renaming with { NotesDue = skippedHour }, Noon));
-        Refuses(NoIssuer, Signing.Change(lead, 99, renaming with { Issuer = "" }, Noon));
-        Refuses(DeadlinePast, Signing.Change(lead, 99, renaming with { Deadline = new(Noon, null) }, Noon));
-        Refuses(Stale(Signing.Revision), Signing.Change(lead, 99, ConsultationChange.None, Noon));
-        Refuses(IsClosed, closedByHand.Change(lead, null, renaming, Noon));
-        Refuses(IsSubmitted, closedByHand.Change(Caller.System, null, renaming, Noon));
-        Refuses(BeingSigned, ready.After(ready.Due(late)).Change(lead, null, renaming, late));
-        Refuses(IsClosed, Opened.After(Opened.Due(late)).Change(lead, null, renaming, late));
+        Refuses(
+            NotTheOwner,
+            Signing.Change(Editor(Varres), 99, renaming with { Deadline = skippedHour }, Noon, NothingMissing)
+        );
+        Refuses(
+            notATime,
+            Signing.Change(lead, 99, renaming with { Deadline = skippedHour, Issuer = "" }, Noon, NothingMissing)
+        );
+        Refuses(notATime, Signing.Change(lead, 99, renaming with { HeldAt = skippedHour }, Noon, NothingMissing));
+        Refuses(notATime, Signing.Change(lead, 99, renaming with { NotesDue = skippedHour }, Noon, NothingMissing));
+        Refuses(NoIssuer, Signing.Change(lead, 99, renaming with { Issuer = "" }, Noon, NothingMissing));
+        Refuses(
+            DeadlinePast,
+            Signing.Change(lead, 99, renaming with { Deadline = new(Noon, null) }, Noon, NothingMissing)
+        );
+        Refuses(Stale(Signing.Revision), Signing.Change(lead, 99, ConsultationChange.None, Noon, NothingMissing));
+        Refuses(IsClosed, closedByHand.Change(lead, null, renaming, Noon, NothingMissing));
+        Refuses(IsSubmitted, closedByHand.Change(Caller.System, null, renaming, Noon, NothingMissing));
+        Refuses(BeingSigned, ready.After(ready.Due(late)).Change(lead, null, renaming, late, NothingMissing));
+        Refuses(IsClosed, Opened.After(Opened.Due(late)).Change(lead, null, renaming, late, NothingMissing));
     }
 
     [Fact]
@@ -84,21 +93,24 @@ public class RefusingWorkOnAJointText
         var text = Begun.Response;
         var full = text with { Sections = [.. Enumerable.Repeat(text.Sections[0], JointResponse.MostSections)] };
 
-        Refuses(IsClosed, Signing.Response.Write(lead, 1, Section(1, "Ja."), IsClosed));
-        Refuses(NotTheLead, text.Write(Editor(Varres), 0, Section(3, "Ja.", Sagatun), null));
-        Refuses(ContributorsAreTheLeads, text.Write(Editor(Varres), 9, Section(1, "Ja.", Sagatun), null));
-        Refuses(ContributorNotThere, text.Write(lead, 9, Section(1, "Ja.", Sagatun), null));
-        Refuses(NoSection, text.Write(lead, 1, Section(9, "Ja."), null));
-        Refuses(NotTheNextSection(201), full.Write(lead, 0, Section(202, "Ja."), null));
-        Refuses(TooManySections, full.Write(lead, 0, Section(201, "Ja."), null));
-        Refuses(CommonRefusals.Exists(1), text.Write(lead, 0, text.Sections[0], null));
+        Refuses(IsClosed, Signing.Response.Write(Work(lead, notOpen: IsClosed), 1, Section(1, "Ja.")));
+        Refuses(NotTheLead, text.Write(Work(Editor(Varres)), 0, Section(3, "Ja.", Sagatun)));
+        Refuses(ContributorsAreTheLeads, text.Write(Work(Editor(Varres)), 9, Section(1, "Ja.", Sagatun)));
+        Refuses(ContributorNotThere, text.Write(Work(lead), 9, Section(1, "Ja.", Sagatun)));
+        Refuses(NoSection, text.Write(Work(lead), 1, Section(9, "Ja.")));
+        Refuses(NotTheNextSection(201), full.Write(Work(lead), 0, Section(202, "Ja.")));
+        Refuses(TooManySections, full.Write(Work(lead), 0, Section(201, "Ja.")));
+        Refuses(CommonRefusals.Exists(1), text.Write(Work(lead), 0, text.Sections[0]));
     }
 
     [Fact]
     public void a_verdict_is_checked_for_its_signer_time_and_content()
     {
         var finding = Section(1, "Ring 22 33 44 55.").Findings[0];
-        var given = Signing.Says(Varres) with { Findings = [.. Enumerable.Repeat(finding, ResponseFindings.Most + 1)] };
+        var given = Signing.Says(Varres) with
+        {
+            Findings = [.. Enumerable.Repeat(finding, ResponseFindings.MaxPerText + 1)],
+        };
 
         Refuses(NoResponse, WhileClosed(Leader(Sagatun), given));
         Refuses(NotTakingPart, WhileClosed(lead, given with { Centre = Sagatun }));
@@ -113,7 +125,7 @@ public class RefusingWorkOnAJointText
         Refuses(TooManyFindings, Signing.Judge(given));
 
         static Decision<ConsultationEvent> WhileClosed(Caller by, CentreVerdict verdict) =>
-            submitted.Response.Judge(by, verdict, text: null, submitted.Plan, IsClosed, Noon);
+            submitted.Response.Judge(Work(by, submitted.Plan, notOpen: IsClosed), verdict, text: null);
     }
 
     [Fact]
@@ -121,20 +133,20 @@ public class RefusingWorkOnAJointText
     {
         var amended = Signing.Response with { OpenAmendments = [new(2, 1, 1, 0, 1, "hash")], Amendments = 2 };
 
-        Assert.Equal(IsClosed, amended.CannotDecide(lead, 3, IsClosed));
-        Assert.Equal(NoAmendment, amended.CannotDecide(lead, 0, null));
-        Assert.Equal(AmendmentDecided, amended.CannotDecide(lead, 1, null));
-        Assert.Equal(NotDiscussed, amended.CannotDecide(lead, 2, null));
-        Assert.Equal(NotTheLead, (amended with { LeadFinishes = true }).CannotDecide(Editor(Varres), 2, null));
-        Refuses(IsClosed, submitted.Response.Resolve(lead, 1, IsClosed));
-        Refuses(NotUnderWay, submitted.Response.Resolve(lead, 1, null));
-        Refuses(NoThread, Begun.Response.Resolve(lead, 0, null));
+        Assert.Equal(IsClosed, amended.CannotDecide(Work(lead, notOpen: IsClosed), 3));
+        Assert.Equal(NoAmendment, amended.CannotDecide(Work(lead), 0));
+        Assert.Equal(AmendmentDecided, amended.CannotDecide(Work(lead), 1));
+        Assert.Equal(NotDiscussed, amended.CannotDecide(Work(lead), 2));
+        Assert.Equal(NotTheLead, (amended with { LeadFinishes = true }).CannotDecide(Work(Editor(Varres)), 2));
+        Refuses(IsClosed, submitted.Response.Resolve(Work(lead, notOpen: IsClosed), 1));
+        Refuses(NotUnderWay, submitted.Response.Resolve(Work(lead), 1));
+        Refuses(NoThread, Begun.Response.Resolve(Work(lead), 0));
         Refuses(NotDiscussed, Comment(Signing, Deadline));
         Refuses(CommentsOver, Comment(Begun, Deadline));
         Refuses(NoSection, Comment(Begun, Noon));
 
         static Decision<ConsultationEvent> Comment(Consultation text, DateTimeOffset now) =>
-            text.Response.Comment(lead, section: 9, thread: null, "Ord", "hash", text.Plan, null, now);
+            text.Response.Comment(Work(lead, text.Plan, now), section: 9, thread: null, "Ord", "hash");
     }
 
     [Fact]
@@ -144,11 +156,11 @@ public class RefusingWorkOnAJointText
         var finding = section.Findings[0].Id;
         var abandoned = Begun.Response with { Sections = [section], State = ResponseState.Abandoned };
 
-        Refuses(IsClosed, Begun.Response.Confirm(lead, finding, IsClosed));
-        Refuses(NoFinding, Begun.Response.Confirm(lead, finding, null));
-        Refuses(FindingNeedsAPerson, abandoned.Confirm(Editor(Varres), finding, null));
-        Refuses(NotAContributor, abandoned.Confirm(Person(Varres), finding, null));
-        Refuses(NotUnderWay, abandoned.Confirm(Person(Kbt), finding, null));
+        Refuses(IsClosed, Begun.Response.Confirm(Work(lead, notOpen: IsClosed), finding));
+        Refuses(NoFinding, Begun.Response.Confirm(Work(lead), finding));
+        Refuses(FindingNeedsAPerson, abandoned.Confirm(Work(Editor(Varres)), finding));
+        Refuses(NotAContributor, abandoned.Confirm(Work(Person(Varres)), finding));
+        Refuses(NotUnderWay, abandoned.Confirm(Work(Person(Kbt)), finding));
     }
 
     [Fact]
@@ -157,15 +169,15 @@ public class RefusingWorkOnAJointText
         var wrong = Sent with { Channel = "To\nlinjer", PublishedUrl = "ingen", IsUnsent = true };
         var opEd = ready.Response with { Kind = JointTextKind.OpEd };
 
-        Assert.Equal(NotTheLead, submitted.Response.CannotSubmit(Editor(Varres), wrong, IsClosed));
-        Assert.Equal(IsSubmitted, submitted.Response.CannotSubmit(lead, wrong, IsClosed));
-        Assert.Equal(IsClosed, Signing.Response.CannotSubmit(lead, wrong, IsClosed));
-        Assert.Equal(NotReady, Signing.Response.CannotSubmit(lead, wrong, null));
-        Assert.Equal(NotOneLine, opEd.CannotSubmit(lead, wrong, null));
-        Assert.Equal(PublishedNotAnAddress, opEd.CannotSubmit(lead, wrong with { Channel = "Post" }, null));
-        Assert.Equal(NotPrinted, opEd.CannotSubmit(lead, Sent with { IsUnsent = true }, null));
-        Assert.NotNull(opEd.CannotSubmit(lead, Sent with { Contact = new(new('a', 201), null, null) }, null));
-        Assert.NotNull(opEd.CannotSubmit(lead, Sent with { Channel = new('a', 301) }, null));
+        Assert.Equal(NotTheLead, submitted.Response.CannotSubmit(Work(Editor(Varres), notOpen: IsClosed), wrong));
+        Assert.Equal(IsSubmitted, submitted.Response.CannotSubmit(Work(lead, notOpen: IsClosed), wrong));
+        Assert.Equal(IsClosed, Signing.Response.CannotSubmit(Work(lead, notOpen: IsClosed), wrong));
+        Assert.Equal(NotReady, Signing.Response.CannotSubmit(Work(lead), wrong));
+        Assert.Equal(NotOneLine, opEd.CannotSubmit(Work(lead), wrong));
+        Assert.Equal(PublishedNotAnAddress, opEd.CannotSubmit(Work(lead), wrong with { Channel = "Post" }));
+        Assert.Equal(NotPrinted, opEd.CannotSubmit(Work(lead), Sent with { IsUnsent = true }));
+        Assert.NotNull(opEd.CannotSubmit(Work(lead), Sent with { Contact = new(new('a', 201), null, null) }));
+        Assert.NotNull(opEd.CannotSubmit(Work(lead), Sent with { Channel = new('a', 301) }));
     }
 
     [Fact]

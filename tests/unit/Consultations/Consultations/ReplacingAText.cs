@@ -8,8 +8,8 @@ namespace NetworkBackend.Tests.Consultations;
 public class ReplacingAText
 {
     private static readonly Consultation replaced = Begun
-        .After(it => it.Write(Editor(Kbt), 1, Section(1, "Vi sier ja.", Varres), null))
-        .After(it => it.Write(Editor(Kbt), 2, Section(1, "Vi sier nei."), null, Varres));
+        .After(it => it.Write(Work(Editor(Kbt)), 1, Section(1, "Vi sier ja.", Varres)))
+        .After(it => it.Write(Work(Editor(Kbt)), 2, Section(1, "Vi sier nei."), Varres));
 
     private static IEnumerable<ResponseStep> Steps(Consultation of) =>
         of.Response.StepsFor(Varres, of.Plan, of.Deadline, false).Where(it => it.Type == WaitingTypes.Replaced);
@@ -24,7 +24,7 @@ public class ReplacingAText
     [Fact]
     public void tells_nobody_about_their_own_text() =>
         Assert.Empty(
-            Begun.After(it => it.Write(Editor(Varres), 1, Section(1, "Vi sier ja."), null, Varres)).Response.Replaced
+            Begun.After(it => it.Write(Work(Editor(Varres)), 1, Section(1, "Vi sier ja."), Varres)).Response.Replaced
         );
 
     [Fact]
@@ -38,11 +38,11 @@ public class ReplacingAText
 
     [Fact]
     public void is_done_when_the_organisation_writes_the_section_again() =>
-        Assert.Empty(Steps(replaced.After(it => it.Write(Editor(Varres), 3, Section(1, "Vi sier kanskje."), null))));
+        Assert.Empty(Steps(replaced.After(it => it.Write(Work(Editor(Varres)), 3, Section(1, "Vi sier kanskje.")))));
 
     [Fact]
     public void remains_one_task_when_it_happens_again() =>
         Assert.Single(
-            Steps(replaced.After(it => it.Write(Editor(Kbt), 3, Section(1, "Vi sier aldri."), null, Varres)))
+            Steps(replaced.After(it => it.Write(Work(Editor(Kbt)), 3, Section(1, "Vi sier aldri."), Varres)))
         );
 }

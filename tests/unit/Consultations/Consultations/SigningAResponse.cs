@@ -12,33 +12,19 @@ public class SigningAResponse
         var verdict = Signing.Says(Varres);
         Assert.Equal(
             "role.leader_required",
-            Word(Signing.Response.Judge(Editor(Varres), verdict, null, Signing.Plan, null, Noon))
+            Word(Signing.Response.Judge(Work(Editor(Varres), Signing.Plan), verdict, null))
         );
         Assert.Equal(
             "verdict.not_your_centre",
-            Word(Signing.Response.Judge(Leader(Kbt), verdict, null, Signing.Plan, null, Noon))
+            Word(Signing.Response.Judge(Work(Leader(Kbt), Signing.Plan), verdict, null))
         );
         Assert.Equal(
             "response.not_found",
-            Word(
-                Signing.Response.Judge(
-                    Leader(Sagatun),
-                    verdict with
-                    {
-                        Centre = Sagatun,
-                    },
-                    null,
-                    Signing.Plan,
-                    null,
-                    Noon
-                )
-            )
+            Word(Signing.Response.Judge(Work(Leader(Sagatun), Signing.Plan), verdict with { Centre = Sagatun }, null))
         );
         Assert.Equal(
             "verdict.not_taking_part",
-            Word(
-                Signing.Response.Judge(Caller.System, verdict with { Centre = Sagatun }, null, Signing.Plan, null, Noon)
-            )
+            Word(Signing.Response.Judge(Work(Caller.System, Signing.Plan), verdict with { Centre = Sagatun }, null))
         );
         Assert.Equal("yes", Word(Signing.Judge(verdict)));
     }
@@ -82,7 +68,7 @@ public class SigningAResponse
     public void lapses_on_just_the_section_that_changed()
     {
         var signed = Signing.Signed(Varres).After(Signing.Judge(Signing.Says(Bikuben, Verdict.SignExcept, 2)));
-        var reopened = signed.After(it => it.Reopen(Editor(Kbt), "Feil tall", "hash", signed.Plan, null, Noon));
+        var reopened = signed.After(it => it.Reopen(Work(Editor(Kbt), signed.Plan), "Feil tall", "hash"));
         Assert.All(reopened.Response.Verdicts, it => Assert.Empty(it.LapsedOn(reopened.Response.Sections)));
         var changed = reopened.After(reopened.Write(Kbt, 2, "Vi har store innvendinger."));
         Assert.Equal(
@@ -106,7 +92,7 @@ public class SigningAResponse
     public void has_titles_of_one_line(string title)
     {
         var (section, _, _) = ResponseTexts.Section(1, new(title, "Tekst.", null));
-        Assert.Equal("section.no_title", Word(Begun.Response.Write(Editor(Kbt), 1, section!, null)));
+        Assert.Equal("section.no_title", Word(Begun.Response.Write(Work(Editor(Kbt)), 1, section!)));
     }
 
     [Fact]
@@ -126,7 +112,7 @@ public class SigningAResponse
         Assert.Equal(ResponseState.Ready, over.Response.State);
         Assert.Equal(
             "response.sign_off_over",
-            Word(over.Response.Judge(Caller.System, over.Says(Varres, Verdict.NoComment), null, over.Plan, null, Noon))
+            Word(over.Response.Judge(Work(Caller.System, over.Plan), over.Says(Varres, Verdict.NoComment), null))
         );
     }
 
@@ -135,9 +121,9 @@ public class SigningAResponse
     {
         var reopened = Signing
             .Signed(Varres)
-            .After(it => it.Reopen(Editor(Kbt), "Feil tittel", "hash", Signing.Plan, null, Noon));
+            .After(it => it.Reopen(Work(Editor(Kbt), Signing.Plan), "Feil tittel", "hash"));
         var (renamed, _, _) = ResponseTexts.Section(2, new("Helt andre innvendinger", "Vi har innvendinger.", null));
-        var changed = reopened.After(it => it.Write(Editor(Kbt), 1, renamed!, null));
+        var changed = reopened.After(it => it.Write(Work(Editor(Kbt)), 1, renamed!));
         Assert.Equal([2], changed.Response.Verdicts[0].LapsedOn(changed.Response.Sections).AsEnumerable());
     }
 
@@ -146,7 +132,7 @@ public class SigningAResponse
     {
         var reopened = Signing
             .Signed(Varres)
-            .After(it => it.Reopen(Editor(Kbt), "Feil tall", "hash", Signing.Plan, null, Noon));
+            .After(it => it.Reopen(Work(Editor(Kbt), Signing.Plan), "Feil tall", "hash"));
         var changed = reopened.After(reopened.Write(Kbt, 2, "Noe annet."));
         Assert.NotEmpty(changed.Response.Verdicts[0].LapsedOn(changed.Response.Sections));
         var back = changed.After(changed.Write(Kbt, 2, "Vi har innvendinger."));
@@ -159,8 +145,8 @@ public class SigningAResponse
     {
         var reopened = Signing
             .Signed(Varres)
-            .After(it => it.Reopen(Editor(Kbt), "Mer å si", "hash", Signing.Plan, null, Noon));
-        var longer = reopened.After(it => it.Write(Editor(Kbt), 0, Section(3, "Og en ting til."), null));
+            .After(it => it.Reopen(Work(Editor(Kbt), Signing.Plan), "Mer å si", "hash"));
+        var longer = reopened.After(it => it.Write(Work(Editor(Kbt)), 0, Section(3, "Og en ting til.")));
         Assert.Equal([3], longer.Response.Verdicts[0].LapsedOn(longer.Response.Sections).AsEnumerable());
     }
 }
@@ -207,7 +193,7 @@ public class TheQuorum
     {
         var begun = Begin(TwoOfThree with { IfMissed = ifMissed })
             .Frozen()
-            .After(it => it.BeginSigning(Editor(Kbt), Begun.Plan, null, Noon));
+            .After(it => it.BeginSigning(Work(Editor(Kbt), Begun.Plan)));
         var signed = begun.Signed([.. signers.Select(it => new NetworkBackend.Members.OrganisationId(it))]);
         var over = signed.After(signed.Due(signed.Plan.SignOffStop.AddDays(1)));
         Assert.Equal((outcome, state), (over.Response.SignOff.ToString(), over.Response.State));
@@ -218,7 +204,7 @@ public class TheQuorum
     {
         var must = Begin(new(1, [Varres], IfMissed.DoNotSubmit))
             .Frozen()
-            .After(it => it.BeginSigning(Editor(Kbt), Begun.Plan, null, Noon));
+            .After(it => it.BeginSigning(Work(Editor(Kbt), Begun.Plan)));
         var without = must.Signed(Kbt, Bikuben);
         Assert.Equal(
             ResponseState.Abandoned,

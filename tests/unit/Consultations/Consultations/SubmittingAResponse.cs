@@ -33,14 +33,22 @@ public class SubmittingAResponse
         Assert.Equal("response.is_submitted", Word(submitted.Submit()));
         Assert.Equal(
             "response.is_submitted",
-            Word(submitted.Response.Reopen(Editor(Kbt), "Nytt", "hash", submitted.Plan, null, Noon))
+            Word(submitted.Response.Reopen(Work(Editor(Kbt), submitted.Plan), "Nytt", "hash"))
         );
         Assert.Equal("response.is_submitted", Word(submitted.Judge(submitted.Says(Varres, Verdict.Abstain))));
         Assert.Equal("response.is_submitted", Word(submitted.Response.Abandon(Editor(Kbt), "Angrer", "hash")));
         Assert.Equal("response.not_drafting", Word(submitted.Write(Kbt, 1, "Noe annet.")));
         Assert.Equal(
             "response.is_submitted",
-            Word(submitted.Change(Editor(Kbt), null, new("Ny tittel", null, null, null, null, null, null), Noon))
+            Word(
+                submitted.Change(
+                    Editor(Kbt),
+                    null,
+                    new("Ny tittel", null, null, null, null, null, null),
+                    Noon,
+                    NothingMissing
+                )
+            )
         );
     }
 
@@ -50,14 +58,23 @@ public class SubmittingAResponse
     {
         Assert.Equal(
             "consultation.being_signed",
-            Word(ready.Change(Editor(Kbt), null, new("Ny tittel", null, null, null, null, null, null), Noon))
+            Word(
+                ready.Change(
+                    Editor(Kbt),
+                    null,
+                    new("Ny tittel", null, null, null, null, null, null),
+                    Noon,
+                    NothingMissing
+                )
+            )
         );
         var other = ready.After(
             ready.Change(
                 Editor(Kbt),
                 null,
                 new(null, null, null, new(Deadline.AddDays(1), null), null, null, null),
-                Noon
+                Noon,
+                NothingMissing
             )
         );
         Assert.Equal("submission.changed_meanwhile", Word(other.Submit(Editor(Kbt), Sent, ready, ready.Made(), Noon)));
@@ -176,7 +193,7 @@ public class SubmittingAResponse
         Assert.Equal([Kbt, Bikuben], all.Response.Named.Select(it => it.Centre));
 
         var begun = Begin(new(2, [], IfMissed.SubmitForSigners));
-        var signing = begun.Frozen().After(it => it.BeginSigning(Editor(Kbt), begun.Plan, null, Noon));
+        var signing = begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), begun.Plan)));
         var dissented = signing
             .Signed(Varres)
             .After(signing.Signed(Varres).Judge(signing.Says(Bikuben, Verdict.Dissent), "Vi er uenige."));

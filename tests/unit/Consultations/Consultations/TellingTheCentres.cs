@@ -20,22 +20,16 @@ public partial class TellingTheCentres
             .Signed(Kbt)
             .After(response =>
                 response.Judge(
-                    Leader(Varres),
+                    Work(Leader(Varres), Signing.Plan),
                     Signing.Says(Varres, Verdict.SignExcept, 2),
-                    "Ikke den andre.",
-                    Signing.Plan,
-                    null,
-                    Noon
+                    "Ikke den andre."
                 )
             )
             .After(response =>
                 response.Judge(
-                    Leader(Bikuben),
+                    Work(Leader(Bikuben), Signing.Plan),
                     Signing.Says(Bikuben, Verdict.Dissent),
-                    "Vi er uenige.",
-                    Signing.Plan,
-                    null,
-                    Noon
+                    "Vi er uenige."
                 )
             )
     );
@@ -48,7 +42,7 @@ public partial class TellingTheCentres
 
     /// <summary>A telephone number stands in the section of bikuben.</summary>
     private static readonly Consultation found = Sign(
-            Begun.After(it => it.Write(Editor(Kbt), 1, Section(1, Called, Bikuben), null))
+            Begun.After(it => it.Write(Work(Editor(Kbt)), 1, Section(1, Called, Bikuben)))
         )
         .Signed(Kbt, Varres);
     private static readonly Consultation heldUp = found.Signed(Bikuben);
@@ -70,16 +64,16 @@ public partial class TellingTheCentres
         new(
             "comments",
             Begun,
-            it => it.Response.Comment(Editor(Varres), 1, null, "Er vi enige?", "stored", it.Plan, null, Noon),
+            it => it.Response.Comment(Work(Editor(Varres), it.Plan), 1, null, "Er vi enige?", "stored"),
             ""
         ),
         new(
             "proposes",
             Begun,
-            it => it.Response.Propose(Editor(Varres), new(0, 1, 1, 0, 2, "stored"), it.Plan, null, Noon),
+            it => it.Response.Propose(Work(Editor(Varres), it.Plan), new(0, 1, 1, 0, 2, "stored")),
             ""
         ),
-        new("freezes", Begun, it => it.Response.Freeze(Editor(Kbt), null), $"response.frozen: {All}"),
+        new("freezes", Begun, it => it.Response.Freeze(Work(Editor(Kbt))), $"response.frozen: {All}"),
         new("freezes as planned", Begun, it => it.Due(it.Plan.DraftFreeze), $"response.frozen: {All}"),
         new("begins the signing", Begun.Frozen(), BeginSigning, $"response.signing: {All}"),
         new(
@@ -112,7 +106,7 @@ public partial class TellingTheCentres
         new(
             "looks",
             heldUp,
-            it => it.Response.Confirm(Person(Kbt), it.Response.Findings.Single().Finding.Id, null),
+            it => it.Response.Confirm(Work(Person(Kbt)), it.Response.Findings.Single().Finding.Id),
             $"response.ready: {All}"
         ),
         new(
@@ -142,20 +136,20 @@ public partial class TellingTheCentres
         new(
             "adds a party",
             Begun,
-            it => it.Response.AddParty(Editor(Kbt), Sagatun, it.Plan, null, Noon),
+            it => it.Response.AddParty(Work(Editor(Kbt), it.Plan), Sagatun),
             $"response.party_added: {All} sagatun"
         ),
         new("leaves", Begun, it => it.Leave(Leader(Varres), Varres), $"response.party_left: {All}"),
         new(
             "hands over",
             Begun,
-            it => it.Response.HandOver(Editor(Kbt), Varres),
+            it => it.Response.HandOver(Work(Editor(Kbt)), Varres, isCentre: true),
             "response.lead_changed: varres kbt bikuben"
         ),
         new(
             "reopens",
             Signing,
-            it => it.Response.Reopen(Editor(Kbt), "Feil tall", "hash", it.Plan, null, Noon),
+            it => it.Response.Reopen(Work(Editor(Kbt), it.Plan), "Feil tall", "hash"),
             $"response.reopened: {All}"
         ),
         new("writes what nobody has signed", Begun, it => it.Write(Kbt, 1, "Nytt."), ""),
@@ -174,7 +168,7 @@ public partial class TellingTheCentres
         new(
             "writes one more",
             reopened,
-            it => it.Response.Write(Editor(Kbt), 0, Section(3, "Og en ting til."), null),
+            it => it.Response.Write(Work(Editor(Kbt)), 0, Section(3, "Og en ting til.")),
             "response.signature_lapsed: kbt varres [3]"
         ),
         new("writes again what lapsed", lapsed, it => it.Write(Kbt, 2, "Vi har få innvendinger."), ""),
@@ -267,12 +261,10 @@ public partial class TellingTheCentres
     }
 
     private static Consultation Sign(Consultation consultation) =>
-        consultation.Frozen().After(response => response.BeginSigning(Editor(Kbt), consultation.Plan, null, Noon));
+        consultation.Frozen().After(response => response.BeginSigning(Work(Editor(Kbt), consultation.Plan)));
 
     private static Consultation Reopened(Consultation consultation) =>
-        consultation.After(response =>
-            response.Reopen(Editor(Kbt), "Feil tall", "hash", consultation.Plan, null, Noon)
-        );
+        consultation.After(response => response.Reopen(Work(Editor(Kbt), consultation.Plan), "Feil tall", "hash"));
 
     private static Decision<ConsultationEvent> Begin(Consultation consultation) =>
         consultation.Response.Begin(
@@ -285,14 +277,15 @@ public partial class TellingTheCentres
         );
 
     private static Decision<ConsultationEvent> BeginSigning(Consultation consultation) =>
-        consultation.Response.BeginSigning(Editor(Kbt), consultation.Plan, null, Noon);
+        consultation.Response.BeginSigning(Work(Editor(Kbt), consultation.Plan));
 
     private static Decision<ConsultationEvent> Change(Consultation consultation, Changed to) =>
         consultation.Change(
             Editor(Kbt),
             null,
             new(to.Title, null, null, to.Deadline is { } deadline ? new(deadline, null) : null, null, null, to.Rule),
-            Noon
+            Noon,
+            NothingMissing
         );
 
     private static Decision<ConsultationEvent> Dissent(Consultation consultation) =>

@@ -10,7 +10,7 @@ public class TellingThePartiesOfTheEnd
     private static readonly DateTimeOffset dayAfter = Deadline.AddDays(1);
 
     private static readonly Consultation asked = Begin(TwoOfThree, leadFinishes: true)
-        .After(it => it.BeginSigning(Editor(Kbt), Planning.Unlimited, null, Noon))
+        .After(it => it.BeginSigning(Work(Editor(Kbt), Planning.Unlimited)))
         .Signed(Kbt, Varres);
 
     [Theory]
@@ -73,7 +73,7 @@ public class TellingThePartiesOfTheEnd
         OrganisationId party = new(id);
         var late = asked.After(asked.Due(dayAfter)).After(it => it.Leave(Leader(Bikuben), Bikuben));
 
-        var joined = late.After(it => it.AddParty(Editor(Kbt), party, late.Plan, null, dayAfter));
+        var joined = late.After(it => it.AddParty(Work(Editor(Kbt), late.Plan, dayAfter), party));
 
         var task = TasksOf(party, joined).Single();
         Assert.Equal((WaitingTypes.Signature, Kbt), (task.Type, task.By));

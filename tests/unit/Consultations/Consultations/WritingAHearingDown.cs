@@ -59,7 +59,8 @@ public class WritingAHearingDown
                         null,
                         consultation.Rule
                     ),
-                    Noon
+                    Noon,
+                    NothingMissing
                 )
             )
         );
@@ -87,8 +88,14 @@ public class WritingAHearingDown
     {
         Assert.All(
             [
-                Consultation.None.Change(Editor(Kbt), null, new("Ny", null, null, null, null, null, null), Noon),
-                Consultation.None.Open(Caller.System, Noon),
+                Consultation.None.Change(
+                    Editor(Kbt),
+                    null,
+                    new("Ny", null, null, null, null, null, null),
+                    Noon,
+                    NothingMissing
+                ),
+                Consultation.None.Open(Caller.System, Noon, NothingMissing),
                 Consultation.None.Close(Editor(Kbt)),
             ],
             it => Assert.Equal("consultation.not_found", Word(it))
@@ -140,12 +147,9 @@ public class WritingAHearingDown
     {
         NewResponse response = new(Kbt, [Varres, Bikuben], "nb", TwoOfThree, false, []);
         var empty = Opened.After(it => it.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Noon));
-        Assert.Equal("response.nothing_written", Word(empty.Response.Freeze(Editor(Kbt), null)));
+        Assert.Equal("response.nothing_written", Word(empty.Response.Freeze(Work(Editor(Kbt)))));
         var planned = empty.After(empty.Due(empty.Plan.DraftFreeze));
-        Assert.Equal(
-            "response.nothing_written",
-            Word(planned.Response.BeginSigning(Editor(Kbt), planned.Plan, null, Noon))
-        );
+        Assert.Equal("response.nothing_written", Word(planned.Response.BeginSigning(Work(Editor(Kbt), planned.Plan))));
     }
 
     [Fact]

@@ -29,7 +29,7 @@ public class WritingOtherKinds
     [Fact]
     public void prints_an_op_ed_for_its_signers_without_naming_the_owner()
     {
-        var ready = SigningOf(opEd).Signed(Varres).After(it => it.EndSigning(Editor(Kbt), null, Noon));
+        var ready = SigningOf(opEd).Signed(Varres).After(it => it.EndSigning(Work(Editor(Kbt))));
         var printed = ready.After(ready.Submit());
 
         Assert.Equal((Varres, ConsultationState.Closed), (printed.Owner, printed.State));
@@ -59,10 +59,13 @@ public class WritingOtherKinds
         var moved = ConsultationChange.None with { HeldAt = new(Deadline.AddDays(40), null) };
 
         Assert.Equal(Deadline.AddDays(27), signing.Plan.SignOffStop);
-        Assert.Equal(Deadline.AddDays(40), finished.After(finished.Change(Editor(Kbt), null, moved, late)).ReadyBy);
+        Assert.Equal(
+            Deadline.AddDays(40),
+            finished.After(finished.Change(Editor(Kbt), null, moved, late, NothingMissing)).ReadyBy
+        );
         Assert.Equal(
             "response.is_submitted",
-            Word(finished.Change(Editor(Kbt), null, moved with { Title = "Ny" }, late))
+            Word(finished.Change(Editor(Kbt), null, moved with { Title = "Ny" }, late, NothingMissing))
         );
     }
 
@@ -72,7 +75,7 @@ public class WritingOtherKinds
         var ready = SigningOf(oral with { HeldAt = oral.Deadline }).Signed(Kbt, Varres);
         var moved = ConsultationChange.None with { HeldAt = oral.HeldAt, Deadline = oral.HeldAt };
 
-        Assert.Equal("yes", Word(ready.After(ready.Submit()).Change(Editor(Kbt), null, moved, Noon)));
+        Assert.Equal("yes", Word(ready.After(ready.Submit()).Change(Editor(Kbt), null, moved, Noon, NothingMissing)));
     }
 
     [Theory, InlineData(0, 9, 9), InlineData(0, -2, -2), InlineData(30, 9, 0), InlineData(30, -2, -2)]
@@ -120,8 +123,8 @@ public class WritingOtherKinds
         var reopened = Reopened(signed.After(signed.Judge(signed.Says(Varres, Verdict.Abstain))));
         var change = ConsultationChange.None with { Title = title, Issuer = issuer, Topics = ["hope"] };
 
-        var changed = reopened.After(reopened.Change(Editor(Kbt), null, change, Noon));
-        var signing = changed.Frozen().After(it => it.BeginSigning(Editor(Kbt), changed.Plan, null, Noon));
+        var changed = reopened.After(reopened.Change(Editor(Kbt), null, change, Noon, NothingMissing));
+        var signing = changed.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), changed.Plan)));
 
         Assert.Equal(asked, signing.Response.Unanswered.Count());
         Assert.Equal(ResponseState.Ready, signing.Signed(Kbt, Varres).Response.State);
@@ -132,7 +135,16 @@ public class WritingOtherKinds
     {
         var stored = Reopened(SigningOf(opEd).Signed(Kbt));
         var hearing = Reopened(SigningOf(Found).Signed(Kbt));
-        var renamed = hearing.Change(Editor(Kbt), null, ConsultationChange.None with { Title = "Ny" }, Noon);
+        var renamed = hearing.Change(
+            Editor(Kbt),
+            null,
+            ConsultationChange.None with
+            {
+                Title = "Ny",
+            },
+            Noon,
+            NothingMissing
+        );
         ConsultationChanged released = new(stored.Profile with { Title = "Ny" }, Deadline, stored.Rule);
 
         Assert.Single(stored.With(released).Response.Signatures);
@@ -216,7 +228,8 @@ public class WritingOtherKinds
                 {
                     HeldAt = new(Deadline.AddDays(days), null),
                 },
-                Noon
+                Noon,
+                NothingMissing
             )
         );
 
@@ -233,6 +246,6 @@ public class WritingOtherKinds
         var begun = found.After(
             found.BeginResponse(Editor(Kbt), response, NothingMissing, [Section(1, "Gi håp.")], Noon)
         );
-        return begun.Frozen().After(it => it.BeginSigning(Editor(Kbt), begun.Plan, null, Noon));
+        return begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), begun.Plan)));
     }
 }

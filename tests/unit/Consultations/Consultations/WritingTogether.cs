@@ -12,11 +12,11 @@ public class WritingTogether
     {
         var once = Begun.After(Begun.Write(Varres, 1, "Vi støtter det meste."));
         Assert.Equal(2, once.Response.Sections[0].Version);
-        var stale = once.Response.Write(Editor(Bikuben), 1, Section(1, "Vi støtter lite."), null).Refusal;
+        var stale = once.Response.Write(Work(Editor(Bikuben)), 1, Section(1, "Vi støtter lite.")).Refusal;
         Assert.Equal((RefusalKind.Stale, 2L), (stale!.Kind, stale.CurrentVersion!.Value));
-        Assert.Equal("precondition.exists", Word(once.Response.Write(Editor(Kbt), 0, Section(1, "Nytt"), null)));
-        Assert.Equal("section.not_found", Word(once.Response.Write(Editor(Kbt), 1, Section(3, "Nytt"), null)));
-        Assert.Equal("section.not_next", Word(once.Response.Write(Editor(Kbt), 0, Section(4, "Nytt"), null)));
+        Assert.Equal("precondition.exists", Word(once.Response.Write(Work(Editor(Kbt)), 0, Section(1, "Nytt"))));
+        Assert.Equal("section.not_found", Word(once.Response.Write(Work(Editor(Kbt)), 1, Section(3, "Nytt"))));
+        Assert.Equal("section.not_next", Word(once.Response.Write(Work(Editor(Kbt)), 0, Section(4, "Nytt"))));
     }
 
     [Fact]
@@ -26,18 +26,18 @@ public class WritingTogether
     [Fact]
     public void is_for_those_who_contribute_to_the_section()
     {
-        var mine = Begun.After(it => it.Write(Editor(Kbt), 1, Section(1, "Vi støtter forslaget.", Kbt, Varres), null));
+        var mine = Begun.After(it => it.Write(Work(Editor(Kbt)), 1, Section(1, "Vi støtter forslaget.", Kbt, Varres)));
         Assert.Equal("yes", Word(mine.Write(Varres, 1, "Ja.")));
         Assert.Equal("section.not_contributor", Word(mine.Write(Bikuben, 1, "Nei.")));
         Assert.Equal(
             "section.contributors",
-            Word(mine.Response.Write(Editor(Varres), 2, Section(1, "Ja.", Varres), null))
+            Word(mine.Response.Write(Work(Editor(Varres)), 2, Section(1, "Ja.", Varres)))
         );
         Assert.Equal(
             "section.contributor_not_there",
-            Word(mine.Response.Write(Editor(Kbt), 2, Section(1, "Ja.", Sagatun), null))
+            Word(mine.Response.Write(Work(Editor(Kbt)), 2, Section(1, "Ja.", Sagatun)))
         );
-        Assert.Equal("response.not_lead", Word(mine.Response.Write(Editor(Varres), 0, Section(3, "Ny."), null)));
+        Assert.Equal("response.not_lead", Word(mine.Response.Write(Work(Editor(Varres)), 0, Section(3, "Ny."))));
     }
 
     [Theory]
@@ -56,7 +56,7 @@ public class WritingTogether
             "editor" => Editor(Varres),
             _ => Caller.System,
         };
-        Assert.Equal(outcome, Word(Begun.Response.Write(by, 1, Section(1, "Nytt."), null)));
+        Assert.Equal(outcome, Word(Begun.Response.Write(Work(by), 1, Section(1, "Nytt."))));
     }
 
     [Fact]
@@ -74,11 +74,11 @@ public class WritingTogether
         var full = Enumerable
             .Range(3, JointResponse.MostSections - 2)
             .Aggregate(Begun, (it, number) =>
-                it.After(one => one.Write(Editor(Kbt), 0, Section(number, "Tekst."), null))
+                it.After(one => one.Write(Work(Editor(Kbt)), 0, Section(number, "Tekst.")))
             );
         Assert.Equal(
             "section.too_many",
-            Word(full.Response.Write(Editor(Kbt), 0, Section(JointResponse.MostSections + 1, "Tekst."), null))
+            Word(full.Response.Write(Work(Editor(Kbt)), 0, Section(JointResponse.MostSections + 1, "Tekst.")))
         );
     }
 }
@@ -124,10 +124,7 @@ public class TheStatesOfAResponse
 
     [Fact]
     public void go_back_only_with_a_reason() =>
-        Assert.Equal(
-            "response.no_reason",
-            Word(Signing.Response.Reopen(Editor(Kbt), " ", "hash", Signing.Plan, null, Noon))
-        );
+        Assert.Equal("response.no_reason", Word(Signing.Response.Reopen(Work(Editor(Kbt), Signing.Plan), " ", "hash")));
 
     [Theory]
     [InlineData(ConsultationState.Discovered, "consultation.not_open")]
@@ -186,9 +183,9 @@ public class TheStatesOfAResponse
     ) =>
         step switch
         {
-            "freeze" => consultation.Response.Freeze(by, null),
-            "sign" => consultation.Response.BeginSigning(by, consultation.Plan, null, Noon),
-            "reopen" => consultation.Response.Reopen(by, "Ny kunnskap", "hash", consultation.Plan, null, Noon),
+            "freeze" => consultation.Response.Freeze(Work(by)),
+            "sign" => consultation.Response.BeginSigning(Work(by, consultation.Plan)),
+            "reopen" => consultation.Response.Reopen(Work(by, consultation.Plan), "Ny kunnskap", "hash"),
             _ => consultation.Response.Abandon(by, "Ble for sent", "hash"),
         };
 }

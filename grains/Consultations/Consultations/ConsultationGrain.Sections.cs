@@ -1,0 +1,223 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>The sections of a response, and their versions.</summary>
+internal sealed partial class ConsultationGrain
+{
+    public async Task<Outcome<SectionView>> WriteSection(
+        Command command,
+        int number,
+        int basedOn,
+        SectionText text,
+        CancellationToken cancellation
+    )
+    {
+        var (section, stored, invalid) = await PrepareSection(number, text, command.By, cancellation);
+        if ((invalid ?? CannotReadResponse(command.By)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        // The version before the new one: a command that is based on another one is refused.
+        var replaced = text.Replaces
+            ? (await SectionHistory.Versions(readModel, Id, number, basedOn - 1, 1, [], cancellation)).FirstOrDefault()
+            : null;
+        var written = await findings.In(Id, section!, stored!.Body);
+        var outcome = await Record(
+            command,
+            it => it.WriteSection(Work(it, command), basedOn, text, written, replaced?.Organisation),
+            Storing([stored!]),
+            cancellation
+        );
+        if (outcome.Refusal is { Kind: RefusalKind.Stale } stale && basedOn > 0)
+        {
+            return await WithDifference(stale, number, basedOn, $"{section!.Title}\n\n{stored.Body}", cancellation);
+        }
+
+        if (!outcome.Succeeded)
+        {
+            return outcome.Refusal;
+        }
+
+        var response = outcome.Value.State.Response;
+        SectionView view = new(response.Sections[number - 1].Summary, stored.Body)
+        {
+            PartyChanges = response.PartyChanges,
+        };
+        return outcome.Select(_ => view);
+    }
+
+    public Task<Outcome<ResponseView>> MoveSection(
+        Command command,
+        int number,
+        int? before,
+        CancellationToken cancellation
+    ) =>
+        RecordResponse(
+            command,
+            it => it.Response.Move(Work(it, command), number, before),
+            AppendExtras.None,
+            cancellation
+        );
+
+    public Task<Outcome<ResponseView>> DeleteSection(Command command, int number, CancellationToken cancellation) =>
+        RecordResponse(command, it => it.Response.Delete(Work(it, command), number), AppendExtras.None, cancellation);
+
+    public async Task<Outcome<SectionView>> Section(Caller by, int number, CancellationToken cancellation)
+    {
+        if ((CannotReadResponse(by) ?? CheckSectionExists(number)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return await View(Journal.Durable.State.Response.Sections[number - 1], cancellation);
+    }
+
+    public async Task<Outcome<ImmutableArray<SectionVersion>>> SectionVersions(
+        Caller by,
+        int number,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    )
+    {
+        if ((CannotReadResponse(by) ?? CheckSectionExists(number)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var redacted = Journal.Durable.State.Response.Redacted;
+        return await SectionHistory.Versions(readModel, Id, number, after, limit, redacted, cancellation);
+    }
+
+    public async Task<Outcome<SectionView>> SectionAt(
+        Caller by,
+        int number,
+        int version,
+        CancellationToken cancellation
+    )
+    {
+        if ((CannotReadResponse(by) ?? CheckSectionExists(number)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var section = await SectionHistory.At(readModel, Id, number, version, cancellation);
+        return section is null ? ConsultationRefusals.NoSectionVersion : await View(section, cancellation);
+    }
+
+    public async Task<Outcome<VersionDifference>> SectionDifference(
+        Caller by,
+        int number,
+        int? from,
+        int? to,
+        CancellationToken cancellation
+    )
+    {
+        if ((CannotReadResponse(by) ?? CheckSectionExists(number)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var last = to ?? Journal.Durable.State.Response.Sections[number - 1].Version;
+        var first = from ?? Math.Max(1, last - 1);
+        var before = await SectionHistory.At(readModel, Id, number, first, cancellation);
+        var after = await SectionHistory.At(readModel, Id, number, last, cancellation);
+        if (before is null || after is null)
+        {
+            return ConsultationRefusals.NoSectionVersion;
+        }
+
+        var oldText = await texts.Body(before.Stored, cancellation);
+        var newText = await texts.Body(after.Stored, cancellation);
+        return new VersionDifference(first, last, Difference.Runs(oldText, newText));
+    }
+
+    public async Task<Outcome<ImmutableArray<SectionDifference>>> DifferenceSinceVerdict(
+        Caller by,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
+    {
+        if (CannotReadResponse(by) is { } hidden)
+        {
+            return hidden;
+        }
+
+        var response = Journal.Durable.State.Response;
+        if (response.VerdictShownTo(by, centre) is not { } given)
+        {
+            return ConsultationRefusals.NoVerdictGiven;
+        }
+
+        var differences = ImmutableArray.CreateBuilder<SectionDifference>();
+        foreach (var number in response.LapsedOn(given with { IsForEarlierHeadline = false }))
+        {
+            var current = response.Sections[number - 1];
+            var read = given.Read.FirstOrDefault(it => it.Number == number) is { } was
+                ? await SectionHistory.At(readModel, Id, number, was.Version, cancellation)
+                : null;
+            var before = read is null ? "" : await SignedText(read, cancellation);
+            var after = response.IsPart(number) ? await SignedText(current, cancellation) : "";
+            differences.Add(new(number, Difference.Runs(before, after)));
+        }
+
+        return differences.ToImmutable();
+    }
+
+    /// <summary>The text that a signature covers: the section's title and body.</summary>
+    private async Task<string> SignedText(Section section, CancellationToken cancellation) =>
+        $"{section.Title}\n\n{await texts.Body(section.Stored, cancellation)}";
+
+    /// <summary>Creates a section from the given text, or from a quoted part of an activity's proceedings, and the text to store.</summary>
+    private async Task<(Section? Section, StoredText? Text, Refusal? Refusal)> PrepareSection(
+        int number,
+        SectionText text,
+        Caller by,
+        CancellationToken cancellation
+    )
+    {
+        if (text.Source is not { } source)
+        {
+            return ResponseTexts.Section(number, text);
+        }
+
+        var quoted = await GrainFactory
+            .Proceedings(source.Activity)
+            .Quote(by, source.Part, source.Version, cancellation);
+        return quoted.Succeeded ? ResponseTexts.Section(number, text, quoted.Value) : (null, null, quoted.Refusal);
+    }
+
+    /// <summary>Adds the differences between the versions to the refusal of a conflicting edit. Nothing of the edit is saved.</summary>
+    private async Task<Outcome<SectionView>> WithDifference(
+        Refusal stale,
+        int number,
+        int basedOn,
+        string mine,
+        CancellationToken cancellation
+    )
+    {
+        var current = Journal.Durable.State.Response.Sections[number - 1];
+        var before = await SectionHistory.At(readModel, Id, number, basedOn, cancellation);
+        if (before is null)
+        {
+            return stale;
+        }
+
+        var original = await SignedText(before, cancellation);
+        var theirs = await SignedText(current, cancellation);
+        return stale with { Difference = SectionHistory.Compared(original, mine, theirs) };
+    }
+
+    private async Task<SectionView> View(Section section, CancellationToken cancellation) =>
+        new(section.Summary, await texts.Body(section.Stored, cancellation))
+        {
+            PartyChanges = Journal.Durable.State.Response.PartyChanges,
+        };
+}

@@ -1,0 +1,17 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>Who works on a joint response, when, and within which limits. See <see cref="Consultation.WorkBy"/>.</summary>
+/// <param name="Plan">The time limits that apply.</param>
+/// <param name="NotOpen">The result of <see cref="Consultation.NotOpenTo"/>; null if the consultation accepts work.</param>
+internal sealed record WorkContext(Caller By, DateTimeOffset Now, ConsultationPlan Plan, Refusal? NotOpen)
+{
+    /// <summary>The centres that have closed down, among those that would sign, join or lead.</summary>
+    public ImmutableArray<OrganisationId> ClosedCentres { get; init; } = [];
+
+    public WorkContext WithoutTimeLimits() => this with { Plan = Planning.Unlimited };
+}
