@@ -116,13 +116,16 @@ public sealed partial record ActivityChange(
     /// <summary>The new description; null if it stays as it is.</summary>
     public ActivityProfile? ProfileFrom(ActivityProfile? now)
     {
-        var whole = Profile is null
-            ? null
-            : ActivityProfileFields.All.KeepOmitted(Profile, now) with
+        ActivityProfile? whole = null;
+        if (Profile is not null)
+        {
+            whole = ActivityProfileFields.All.KeepOmitted(Profile, now) with
             {
                 Location = Profile.Location ?? now?.Location,
                 Access = Profile.Access ?? now?.Access,
             };
+        }
+
         return (whole ?? now) is { } profile && Fields is { } fields ? fields.Applied(profile) : whole;
     }
 

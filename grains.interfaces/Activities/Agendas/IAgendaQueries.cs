@@ -153,13 +153,21 @@ public sealed partial record AgendaCursor(DateTimeOffset Starts, string Id)
     private const int LongestId = 100;
 
     /// <summary>Reads what <see cref="Write"/> returns; null for any other text.</summary>
-    public static AgendaCursor? Read(string? text) =>
-        text?.Split('_') is [var start, { Length: > 0 and <= LongestId } id]
-        && id.All(it => char.IsAsciiLetterOrDigit(it) || it == '-')
-        && long.TryParse(start, NumberStyles.None, CultureInfo.InvariantCulture, out var ticks)
-        && ticks <= DateTime.MaxValue.Ticks
-            ? new(new(ticks, TimeSpan.Zero), id)
-            : null;
+    public static AgendaCursor? Read(string? text)
+    {
+        if (text?.Split('_') is not [var start, { Length: > 0 and <= LongestId } id])
+        {
+            return null;
+        }
+
+        var isValidId = id.All(it => char.IsAsciiLetterOrDigit(it) || it == '-');
+        if (!isValidId || !long.TryParse(start, NumberStyles.None, CultureInfo.InvariantCulture, out var ticks))
+        {
+            return null;
+        }
+
+        return ticks <= DateTime.MaxValue.Ticks ? new(new(ticks, TimeSpan.Zero), id) : null;
+    }
 
     /// <summary>Returns it as a text that is safe in a URL.</summary>
     public string Write() => string.Create(CultureInfo.InvariantCulture, $"{Starts.UtcTicks}_{Id}");

@@ -41,32 +41,30 @@ internal sealed partial record Activity
         {
             Partners = profile.Partners.RemoveAll(it => InvitedMembers.Accepted.Contains(it.Id)),
         };
-        profile =
-            profile.Location?.Centre is { } house && (IsOfMember || Mentions.Declined.Contains(house))
-                ? profile with
-                {
-                    Place = null,
-                    Location = null,
-                }
-                : profile;
-        profile =
-            owner == Owner ? profile : profile with { Place = null, Location = null, Partners = [], Offering = null };
-        return (
-            new(
-                owner,
-                profile,
-                Format,
-                new(new(starts, null), new(end, null), null),
-                SessionsAt(starts!.Value),
-                [],
-                new(WithoutShares(Seats.Physical), WithoutShares(Seats.Digital), null),
-                Rules
-            )
-            {
-                IsUnlisted = Facts.IsUnlisted,
-                CertificateAfter = CertificateAfter,
-            },
-            null
-        );
+        if (profile.Location?.Centre is { } house && (IsOfMember || Mentions.Declined.Contains(house)))
+        {
+            profile = profile with { Place = null, Location = null };
+        }
+
+        if (owner != Owner)
+        {
+            profile = profile with { Place = null, Location = null, Partners = [], Offering = null };
+        }
+
+        NewActivity plan = new(
+            owner,
+            profile,
+            Format,
+            new(new(starts, Local: null), new(end, Local: null), Period: null),
+            SessionsAt(starts!.Value),
+            Organisers: [],
+            new(WithoutShares(Seats.Physical), WithoutShares(Seats.Digital), null),
+            Rules
+        )
+        {
+            IsUnlisted = Facts.IsUnlisted,
+            CertificateAfter = CertificateAfter,
+        };
+        return (plan, null);
     }
 }

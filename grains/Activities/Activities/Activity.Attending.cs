@@ -16,18 +16,24 @@ internal sealed partial record Activity
     /// <summary>On how many days somebody has to be there for a certificate; null for one. It is never more than there are.</summary>
     [JsonIgnore]
     public int? CertificateAfter =>
-        Facts?.CertificateAfter is not { } least ? null
-        : Times.Starts is null ? least
-        : Math.Min(least, Math.Max(1, Days.Length));
+        Facts?.CertificateAfter switch
+        {
+            null => null,
+            { } minDays when Times.Starts is null => minDays,
+            { } minDays => Math.Min(minDays, Math.Max(1, Days.Length)),
+        };
 
     /// <summary>
     /// The days on which a registrant was there; empty for an activity of one day. Attendance that an earlier release recorded without a day counts for the
     /// first.
     /// </summary>
     public ImmutableArray<DateOnly> DaysOf(Registration who) =>
-        who.Days is { IsEmpty: false } days ? days
-        : who.State == RegistrationState.Attended && Days is [var first, ..] ? [first]
-        : [];
+        who switch
+        {
+            { Days: { IsEmpty: false } days } => days,
+            { State: RegistrationState.Attended } when Days is [var first, ..] => [first],
+            _ => [],
+        };
 
     /// <summary>The seats of somebody whom a centre adds: in the room if there is one, and from the centre's share if it has one.</summary>
     public NewRegistration AdmissionFor(OrganisationId centre, RegistrantDetails details, int party)

@@ -19,16 +19,13 @@ internal sealed partial record Activity
     /// <summary>Why the activity may not have these partners and organisers together; null if it may.</summary>
     /// <param name="profile">The description with the partners.</param>
     /// <param name="organisers">The owner and the centres that are invited now.</param>
-    private Refusal? ShowsNamesToService(ActivityProfile profile, IEnumerable<OrganisationId> organisers) =>
-        With(PartnerRole.Commissioner, profile)
-            .Intersect([
-                .. organisers,
-                .. With(PartnerRole.CoOrganiser, profile),
-                .. Others.Where(it => it.Consent != ConsentState.Declined).Select(it => it.Id),
-            ])
-            .Any()
-            ? ActivityRefusals.CommissionerSeesNoNames
-            : null;
+    private Refusal? ShowsNamesToService(ActivityProfile profile, IEnumerable<OrganisationId> organisers)
+    {
+        var invited = Others.Where(it => it.Consent != ConsentState.Declined).Select(it => it.Id);
+        OrganisationId[] readersOfNames = [.. organisers, .. With(PartnerRole.CoOrganiser, profile), .. invited];
+        var commissioners = With(PartnerRole.Commissioner, profile);
+        return commissioners.Intersect(readersOfNames).Any() ? ActivityRefusals.CommissionerSeesNoNames : null;
+    }
 
     /// <summary>
     /// Why the services that asked for the activity may not change like this; null if they may. People sign up because a service does not see them, and speak
@@ -38,9 +35,14 @@ internal sealed partial record Activity
     {
         var before = Commissioners.ToHashSet();
         var after = With(PartnerRole.Commissioner, profile).ToHashSet();
-        return !before.IsSubsetOf(after) && !Seats.All.IsEmpty ? ActivityRefusals.CommissionerStays
-            : !after.IsSubsetOf(before) && Schedule.HasBegun(now) ? ActivityRefusals.AlreadyBegun
-            : null;
+        var removesService = !before.IsSubsetOf(after);
+        if (removesService && !Seats.All.IsEmpty)
+        {
+            return ActivityRefusals.CommissionerStays;
+        }
+
+        var addsService = !after.IsSubsetOf(before);
+        return addsService && Schedule.HasBegun(now) ? ActivityRefusals.AlreadyBegun : null;
     }
 
     private static IEnumerable<OrganisationId> With(PartnerRole role, ActivityProfile? profile) =>

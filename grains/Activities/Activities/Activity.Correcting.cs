@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
@@ -21,6 +22,13 @@ internal sealed partial record Activity
             (_, ActivityFormat.Hybrid) => ActivityShape.Hybrid,
             _ => ActivityShape.Physical,
         };
+
+    /// <summary>Allows the erasure of earlier texts. Its event follows once the grain has found them.</summary>
+    public Decision<ActivityEvent> Redact(Caller by, string reason)
+    {
+        var refusal = ForOrganisers(by) ?? CommandTextFields.RedactionReason.Check(reason);
+        return refusal is null ? Decision.AlreadySo : refusal;
+    }
 
     /// <summary>True if a change says how things are, with a reason that may be new.</summary>
     private bool IsOnlyReason(ShapeChange change) =>

@@ -9,7 +9,7 @@ namespace NetworkBackend.Activities;
 /// <summary>Choice of a date by the organisers. The chosen date is set with an ordinary change of the activity's time.</summary>
 internal sealed partial record Activity
 {
-    private const int MostDates = 20;
+    private const int MaxDates = 20;
 
     /// <summary>The proposed dates, in chronological order.</summary>
     public ImmutableArray<DateOption> Dates { get; init; } = [];
@@ -18,19 +18,19 @@ internal sealed partial record Activity
     public Decision<ActivityEvent> OfferDates(Caller by, ImmutableArray<ActivityTime> dates)
     {
         var planned = dates.Select(ActivityDraft.TimesOf).ToArray();
-        if (
-            (
-                ForOrganisers(by)
-                ?? (
-                    IsPublic
-                        ? ActivityRefusals.TimeIsAShape
-                        : planned.FirstOrDefault(it => it.Refusal is not null).Refusal
-                )
-            ) is
-            { } refusal
-        )
+        if (ForOrganisers(by) is { } refusal)
         {
             return refusal;
+        }
+
+        if (IsPublic)
+        {
+            return ActivityRefusals.TimeIsAShape;
+        }
+
+        if (planned.FirstOrDefault(it => it.Refusal is not null).Refusal is { } invalid)
+        {
+            return invalid;
         }
 
         var offered = planned
@@ -38,10 +38,13 @@ internal sealed partial record Activity
             .DistinctBy(it => it.Starts)
             .OrderBy(it => it.Starts)
             .ToImmutableArray();
-        return offered.Length > MostDates || offered.Any(it => it.Starts is null) ? ActivityRefusals.NoTime
-            : offered.Select(it => it.Starts).SequenceEqual(Dates.Select(it => (DateTimeOffset?)it.Starts))
-                ? Decision.AlreadySo
-            : new DatesOffered(offered);
+        if (offered.Length > MaxDates || offered.Any(it => it.Starts is null))
+        {
+            return ActivityRefusals.NoTime;
+        }
+
+        var isUnchanged = offered.Select(it => it.Starts).SequenceEqual(Dates.Select(it => (DateTimeOffset?)it.Starts));
+        return isUnchanged ? Decision.AlreadySo : new DatesOffered(offered);
     }
 
     /// <summary>Proposes one more date. With the first, the activity's own time becomes a proposal too.</summary>

@@ -56,10 +56,15 @@ internal sealed partial record Activity
         return new DoorLinkMade(new(id, by.Person, by.Organisation, by.Person is null ? by.Key : null));
     }
 
-    public Decision<ActivityEvent> WithdrawDoorLink(Caller by) =>
-        ForOrganisers(by) is { } refusal ? refusal
-        : Door is null ? Decision.AlreadySo
-        : new DoorLinkWithdrawn();
+    public Decision<ActivityEvent> WithdrawDoorLink(Caller by)
+    {
+        if (ForOrganisers(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return Door is null ? Decision.AlreadySo : new DoorLinkWithdrawn();
+    }
 
     /// <summary>Records an attendance with a link, or reverts it, as far as whoever made the link may.</summary>
     public Decision<ActivityEvent> TickOff(DoorKey link, RegistrationId id, bool isHere, DateTimeOffset now)

@@ -12,6 +12,44 @@ namespace NetworkBackend.Activities;
 /// <summary>Edits of an activity's facts, seats and rules.</summary>
 internal sealed partial record Activity
 {
+    /// <summary>An organiser's edit. <see cref="CheckReferences"/> comes before, and <see cref="CommandChecks"/> after.</summary>
+    public Decision<ActivityEvent> Edit(
+        Caller by,
+        long? basedOn,
+        ActivityChange change,
+        ActivityContext context,
+        DateTimeOffset now
+    )
+    {
+        var decision = Change(by, basedOn, change, context, now)
+            .Unless(CheckHouse(context.IsHouseMissing))
+            .Then(events => InviteMembers(events, change.InviteMembers, context));
+        return context.PictureAlt.AddTo(decision, now);
+    }
+
+    /// <summary>The same together with the format, state and schedule. If participants are told of those, it needs a reason.</summary>
+    /// <returns>The decision, and the events that show who is told.</returns>
+    public (Decision<ActivityEvent> Decision, ImmutableArray<ActivityEvent> WithNotices) EditWithShape(
+        Caller by,
+        long? basedOn,
+        ActivityChange change,
+        ShapeChange shape,
+        string reasonHash,
+        ActivityContext context,
+        CommandChecks checks,
+        DateTimeOffset now
+    )
+    {
+        var saved = Save(by, basedOn, change, shape, reasonHash, context, now);
+        var withNotices = checks.Apply(this, saved, now).Events;
+        var decision = saved
+            .Unless(LacksReason(withNotices, shape.Reason))
+            .Unless(CheckHouse(context.IsHouseMissing))
+            .Then(events => InviteMembers(events, change.InviteMembers, context));
+        return (context.PictureAlt.AddTo(decision, now), withNotices);
+    }
+
+    /// <summary>Changes facts, seats and rules: the step that edits, previews and changes of shape share.</summary>
     public Decision<ActivityEvent> Change(
         Caller by,
         long? basedOn,
@@ -161,13 +199,16 @@ internal sealed partial record Activity
             || (IsFewer(seats.Digital, Seats.Digital?.Plan) && then.Digital!.IsOverfull);
     }
 
-    private static bool IsFewer(PoolPlan? now, PoolPlan? was) =>
-        now is not null
-        && was is not null
-        && (
-            (now.Capacity ?? int.MaxValue) < (was.Capacity ?? int.MaxValue)
-            || !now.Shares.Order(byCentre).SequenceEqual(was.Shares.Order(byCentre))
-        );
+    private static bool IsFewer(PoolPlan? after, PoolPlan? before)
+    {
+        if (after is null || before is null)
+        {
+            return false;
+        }
+
+        return (after.Capacity ?? int.MaxValue) < (before.Capacity ?? int.MaxValue)
+            || !after.Shares.Order(byCentre).SequenceEqual(before.Shares.Order(byCentre));
+    }
 
     private static readonly IComparer<SeatShare> byCentre = Comparer<SeatShare>.Create(
         (one, other) => string.CompareOrdinal(one.Centre.Value, other.Centre.Value)

@@ -21,10 +21,20 @@ internal sealed partial record Activity
 
     public bool HasUnreadRemoval { get; init; }
 
-    public Decision<ActivityEvent> RemoveNetwork(NetworkRemoval removal, DateTimeOffset now) =>
-        Removals.Any(it => it.Network == removal.Network) ? Decision.AlreadySo
-        : !IsPublic || Facts!.Profile.Network != removal.Network ? NetworkRefusals.NoSuchItem
-        : new ActivityNetworkRemoved(removal.Network, removal.Reason!.Trim(), now);
+    public Decision<ActivityEvent> RemoveNetwork(NetworkRemoval removal, DateTimeOffset now)
+    {
+        if (Removals.Any(it => it.Network == removal.Network))
+        {
+            return Decision.AlreadySo;
+        }
+
+        if (!IsPublic || Facts!.Profile.Network != removal.Network)
+        {
+            return NetworkRefusals.NoSuchItem;
+        }
+
+        return new ActivityNetworkRemoved(removal.Network, removal.Reason!.Trim(), now);
+    }
 
     public Decision<ActivityEvent> AcknowledgeRemoval(Caller by, NetworkId network, ImmutableArray<string> reasons) =>
         ForAnswering(by, Owner) switch

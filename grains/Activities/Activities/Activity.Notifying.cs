@@ -44,7 +44,7 @@ internal sealed partial record Activity
     }
 
     /// <summary>Refuses a change of shape that would tell participants, but not why.</summary>
-    public static Refusal? LacksReason(ImmutableArray<ActivityEvent> events, string reason)
+    private static Refusal? LacksReason(ImmutableArray<ActivityEvent> events, string reason)
     {
         var isNeeded = events.Any(it => it is ActivityReshaped) && events.Any(it => it is ParticipantsNotified);
         return isNeeded && reason.Length == 0 ? ActivityRefusals.NoReason : null;
@@ -188,7 +188,7 @@ internal sealed partial record Activity
             where who.TakesPart
             group who.Id by AspectsFor(who, aspects) into same
             where same.Key != ScheduleAspects.None
-            from some in same.Chunk(MostInOneEvent)
+            from some in same.Chunk(MaxChangesPerEvent)
             select new ParticipantsNotified([.. some], same.Key, HasReason: isReshaped, now) { Days = difference.Days }
         );
         return notices;

@@ -15,6 +15,16 @@ namespace NetworkBackend.Activities;
 /// <summary>Planning: proposal, consent of the organisers, and the phases up to the report.</summary>
 internal sealed partial record Activity
 {
+    /// <summary>The first rules of a proposal or an edit. They also refuse a repeated command, so they precede the decision.</summary>
+    public static Refusal? CheckReferences(ActivityReferences references) =>
+        references switch
+        {
+            { IsPictureMissing: true } => ActivityRefusals.NoSuchPicture,
+            { IsOfferingMissing: true } => ActivityRefusals.NoSuchOffering,
+            _ => null,
+        };
+
+    /// <summary>Creates the activity. <see cref="CheckReferences"/> comes before, and <see cref="CommandChecks"/> after.</summary>
     public Decision<ActivityEvent> Propose(Caller by, NewActivity activity, ActivityContext context, DateTimeOffset now)
     {
         if (CheckProposer(by, activity, context) is { } refusal)
@@ -63,14 +73,21 @@ internal sealed partial record Activity
             now,
             context.IsOfMember ? true : null
         );
-        Decision<ActivityEvent> decision = activity.Organisers.IsEmpty
-            ? proposed
-            : ImmutableArray.Create<ActivityEvent>(
-                proposed,
-                new OrganisersInvited([.. activity.Organisers.Distinct()])
-            );
-        return decision.Unless(CheckLimits(facts)).Then(events => With(events).Advance(by, activity.Then, now));
+        Decision<ActivityEvent> decision = proposed;
+        if (!activity.Organisers.IsEmpty)
+        {
+            decision = decision.Then(_ => new OrganisersInvited([.. activity.Organisers.Distinct()]));
+        }
+
+        decision = decision
+            .Unless(CheckLimits(facts))
+            .Then(events => With(events).Advance(by, activity.Then, now))
+            .Unless(CheckHouse(context.IsHouseMissing))
+            .Then(events => InviteMembers(events, activity.InviteMembers, context));
+        return context.PictureAlt.AddTo(decision, now);
     }
+
+    private static Refusal? CheckHouse(bool isMissing) => isMissing ? ActivityRefusals.NoSuchHouse : null;
 
     private Refusal? CheckProposer(Caller by, NewActivity activity, ActivityContext context)
     {
@@ -162,15 +179,12 @@ internal sealed partial record Activity
             _ => new MentionAnswered(organisation, agrees, now),
         };
 
-    /// <summary>Follows a decision that has checked the caller.</summary>
-    /// <param name="decision">The proposal or change.</param>
-    /// <param name="invited">The organisations to invite.</param>
-    /// <param name="members">Those of them that are member organisations.</param>
-    public Decision<ActivityEvent> Inviting(
-        Decision<ActivityEvent> decision,
+    /// <summary>Follows the events of a proposal or an edit, which has checked the caller.</summary>
+    private Decision<ActivityEvent> InviteMembers(
+        ImmutableArray<ActivityEvent> events,
         ImmutableArray<OrganisationId> invited,
-        ImmutableArray<OrganisationId> members
-    ) => invited.IsEmpty ? decision : decision.Then(events => With(events).OrganiserList.Invite(invited, members));
+        ActivityContext context
+    ) => invited.IsEmpty ? Decision.AlreadySo : With(events).OrganiserList.Invite(invited, context.Members);
 
     /// <summary>
     /// Confirms the activity. An update announces it, unless <paramref name="isQuiet"/> is set, it is unlisted, or the caller may not publish updates.
@@ -234,17 +248,16 @@ internal sealed partial record Activity
     public Decision<ActivityEvent> WithoutClosed(
         Decision<ActivityEvent> decision,
         ImmutableArray<OrganisationId> closed
-    ) =>
-        decision.Events.IsDefaultOrEmpty
-            ? decision
-            : decision with
-            {
-                Events =
-                [
-                    .. Others.Accepted.Intersect(closed).SelectMany(it => Leave(Caller.System, it).Events),
-                    .. decision.Events,
-                ],
-            };
+    )
+    {
+        if (decision.Events.IsDefaultOrEmpty)
+        {
+            return decision;
+        }
+
+        var withdrawals = Others.Accepted.Intersect(closed).SelectMany(it => Leave(Caller.System, it).Events);
+        return decision with { Events = [.. withdrawals, .. decision.Events] };
+    }
 
     /// <summary>The organisations that begin or join something with an event. A partner that gets another role joins anew.</summary>
     public IEnumerable<OrganisationId> Joining(ActivityEvent change) =>
@@ -297,34 +310,15 @@ internal sealed partial record Activity
         ?? ForEditorsOf(by, centre)
         ?? (ConsentOf(centre) is null ? ActivityRefusals.NotInvited : null);
 
-    private static Refusal? ForEditorsOf(Caller by, OrganisationId organisation) =>
-        by.Organisation != organisation && !by.IsOperator ? ActivityRefusals.NotYourCentre
-        : !by.MayEditFor(organisation) ? CommonRefusals.NotAnEditor
-        : null;
+    private static Refusal? ForEditorsOf(Caller by, OrganisationId organisation)
+    {
+        if (by.Organisation != organisation && !by.IsOperator)
+        {
+            return ActivityRefusals.NotYourCentre;
+        }
+
+        return by.MayEditFor(organisation) ? null : CommonRefusals.NotAnEditor;
+    }
 
     public Activity With(IEnumerable<ActivityEvent> events) => events.Aggregate(this, (it, change) => it.With(change));
-}
-
-/// <summary>Facts from other grains that an activity needs for a decision.</summary>
-/// <param name="NotCentres">The named organisers that are not centres.</param>
-/// <param name="NotOrganisations">The named partners and speakers that are neither centres nor members.</param>
-/// <param name="HasNetwork">False if the named network does not exist.</param>
-internal sealed record ActivityContext(
-    ImmutableArray<OrganisationId> NotCentres,
-    ImmutableArray<OrganisationId> NotOrganisations,
-    bool HasNetwork
-)
-{
-    public static ActivityContext Nothing { get; } = new(NotCentres: [], NotOrganisations: [], HasNetwork: true);
-
-    /// <summary>True if the owner of a new activity is a member organisation.</summary>
-    public bool IsOfMember { get; init; }
-
-    public Surroundings Surroundings { get; init; } = Surroundings.None;
-
-    public Refusal? Check() =>
-        !NotCentres.IsEmpty ? ActivityRefusals.NotCentres(string.Join(", ", NotCentres))
-        : !NotOrganisations.IsEmpty ? ActivityRefusals.NotOrganisations(string.Join(", ", NotOrganisations))
-        : !HasNetwork ? ActivityRefusals.NoSuchNetwork
-        : null;
 }

@@ -46,7 +46,8 @@ internal sealed partial record Activity
             given = given.Put(
                 who with
                 {
-                    OfferUntil = who.OfferUntil <= resumed ? Giving(now).OfferUntil ?? ChooseBy(now) : who.OfferUntil,
+                    OfferUntil =
+                        who.OfferUntil <= resumed ? AllocatorAt(now).OfferUntil ?? ChooseBy(now) : who.OfferUntil,
                     ChooseUntil = who.ChooseUntil <= resumed ? ChooseBy(now) : who.ChooseUntil,
                 }
             );
@@ -70,7 +71,7 @@ internal sealed partial record Activity
             return null;
         }
 
-        var restarted = Giving(now).OfferUntil;
+        var restarted = AllocatorAt(now).OfferUntil;
         return restarted > who.OfferUntil ? restarted : who.OfferUntil;
     }
 

@@ -11,7 +11,7 @@ namespace NetworkBackend.Activities;
 /// <summary>Changes to registrations, the waiting list and attendance.</summary>
 internal sealed partial record Activity
 {
-    private const int MostInOneEvent = 1000;
+    private const int MaxChangesPerEvent = 1000;
 
     /// <summary>The time of the next automatic change; null if none is due.</summary>
     [JsonIgnore]
@@ -36,10 +36,16 @@ internal sealed partial record Activity
             : (Halt == ActivityHalt.Postponed && Changed > ends ? Changed : ends).AddDays(Rules.RetentionDays);
 
     /// <summary>When the details of one registrant are erased; null if that has happened, or if the activity has no end yet.</summary>
-    public DateTimeOffset? ForgetsAt(Registration who) =>
-        IsForgotten || who.Cause == SeatCause.Erased ? null
-        : who.ForgetAt is { } own && !(ForgetAt < own) ? own
-        : ForgetAt;
+    public DateTimeOffset? ForgetsAt(Registration who)
+    {
+        if (IsForgotten || who.Cause == SeatCause.Erased)
+        {
+            return null;
+        }
+
+        var forEverybody = ForgetAt;
+        return who.ForgetAt is { } own && (forEverybody is null || own <= forEverybody) ? own : forEverybody;
+    }
 
     /// <summary>
     /// Cancels a registration before the last day starts; afterwards it counts as attendance data and stays. For organisers and the registrant; the grain
@@ -62,13 +68,15 @@ internal sealed partial record Activity
             return Decision.AlreadySo;
         }
 
-        var given = erased
+        var allocation = erased
             .Select(Seats.Find)
             .OfType<Registration>()
             .Where(it => IsExpected(it, now))
-            .Aggregate(SeatAllocation.Nothing(Seats), (so, who) => so.Put(Erased(who)));
+            .Aggregate(SeatAllocation.Nothing(Seats), (current, who) => current.Put(Erased(who)));
         return Recorded(
-            IsTaking(now) && !given.Changed.IsEmpty ? Giving(now).FillFreeSeats(given, SeatCause.Withdrawal) : given
+            IsTaking(now) && !allocation.Changed.IsEmpty
+                ? AllocatorAt(now).FillFreeSeats(allocation, SeatCause.Withdrawal)
+                : allocation
         );
     }
 
@@ -127,7 +135,7 @@ internal sealed partial record Activity
         }
 
         var allocation = SeatAllocation.Nothing(Seats).Put(resized);
-        return Recorded(IsTaking(now) ? Giving(now).FillFreeSeats(allocation, SeatCause.Withdrawal) : allocation);
+        return Recorded(IsTaking(now) ? AllocatorAt(now).FillFreeSeats(allocation, SeatCause.Withdrawal) : allocation);
     }
 
     /// <summary>A repeat that the pool does not count has no seats to give back. It is told the same as if it had.</summary>
@@ -144,14 +152,19 @@ internal sealed partial record Activity
             return ActivityRefusals.NoRegistration;
         }
 
-        var refusal =
-            !IsExpected(who, now) ? ActivityRefusals.RegistrationOver
-            : !IsTaking(now) ? ActivityRefusals.NotOpen
-            : Seats.Of(mode) is null ? ActivityRefusals.NoSuchMode
-            : null;
-        if (refusal is not null)
+        if (!IsExpected(who, now))
         {
-            return refusal;
+            return ActivityRefusals.RegistrationOver;
+        }
+
+        if (!IsTaking(now))
+        {
+            return ActivityRefusals.NotOpen;
+        }
+
+        if (Seats.Of(mode) is not { } pool)
+        {
+            return ActivityRefusals.NoSuchMode;
         }
 
         if (who.Mode == mode)
@@ -162,7 +175,7 @@ internal sealed partial record Activity
         }
 
         // A registration that switches modes goes to the end of the order there.
-        var there = who with
+        var switched = who with
         {
             Order = Seats.NextOrder,
             Mode = mode,
@@ -170,19 +183,21 @@ internal sealed partial record Activity
             ChooseUntil = null,
             Cause = SeatCause.Switched,
         };
-        var hasRoom = Seats.Of(mode)!.HasRoomFor(there, Rules.MostPasses);
+        if (!pool.CanEverFit(switched))
+        {
+            return ActivityRefusals.PartyTooLarge;
+        }
+
+        var hasRoom = pool.HasRoomFor(switched, Rules.MostPasses);
+        if (who.HasSeats && !hasRoom)
+        {
+            return ActivityRefusals.ModeFull;
+        }
+
         var seated = who.State == RegistrationState.Attended ? who.State : RegistrationState.Registered;
-        return !Seats.Of(mode)!.CanEverFit(there) ? ActivityRefusals.PartyTooLarge
-            : who.HasSeats && !hasRoom ? ActivityRefusals.ModeFull
-            : Recorded(
-                Giving(now)
-                    .FillFreeSeats(
-                        SeatAllocation
-                            .Nothing(Seats)
-                            .Put(there with { State = hasRoom ? seated : RegistrationState.Waitlisted }),
-                        SeatCause.Switched
-                    )
-            );
+        var state = hasRoom ? seated : RegistrationState.Waitlisted;
+        var allocation = SeatAllocation.Nothing(Seats).Put(switched with { State = state });
+        return Recorded(AllocatorAt(now).FillFreeSeats(allocation, SeatCause.Switched));
     }
 
     /// <summary>
@@ -252,18 +267,25 @@ internal sealed partial record Activity
         };
 
     /// <summary>Why no certificate can be issued for a registration; null if one can.</summary>
-    public Refusal? CannotCertify(RegistrationId id) =>
-        Seats.Find(id) switch
+    public Refusal? CannotCertify(RegistrationId id)
+    {
+        if (Seats.Find(id) is not { } who)
         {
-            null => ActivityRefusals.NoRegistration,
-            ({ State: RegistrationState.Attended } or { LeftAfterAttending: true }) and var who => CertificateAfter
-                is { } needed
-            && DaysOf(who) is { IsEmpty: false } days
-            && days.Length < needed
-                ? ActivityRefusals.TooFewDays(days.Length, Days.Length, needed)
-                : null,
-            _ => ActivityRefusals.NotAttended,
-        };
+            return ActivityRefusals.NoRegistration;
+        }
+
+        if (who.State != RegistrationState.Attended && !who.LeftAfterAttending)
+        {
+            return ActivityRefusals.NotAttended;
+        }
+
+        if (CertificateAfter is not { } needed || DaysOf(who) is not { IsEmpty: false } days)
+        {
+            return null;
+        }
+
+        return days.Length < needed ? ActivityRefusals.TooFewDays(days.Length, Days.Length, needed) : null;
+    }
 
     /// <summary>
     /// Applies all changes that are due: expires offers and choices, releases the shares, and deletes the link between registrations and persons, for those
@@ -317,7 +339,7 @@ internal sealed partial record Activity
 
     /// <summary>Gives free seats to the waiting list.</summary>
     private ImmutableArray<ActivityEvent> FillFreeSeats(SeatCause cause, DateTimeOffset now) =>
-        IsTaking(now) ? Changes(Seats, Giving(now).FillFreeSeats(SeatAllocation.Nothing(Seats), cause)) : [];
+        IsTaking(now) ? Changes(Seats, AllocatorAt(now).FillFreeSeats(SeatAllocation.Nothing(Seats), cause)) : [];
 
     /// <summary>True if the public sees a free seat.</summary>
     private bool HasSeat =>
@@ -348,11 +370,15 @@ internal sealed partial record Activity
     private bool IsExpected(Registration who, DateTimeOffset now) =>
         who.IsActive || (who.State == RegistrationState.Attended && !Days.IsEmpty && !TookPlace(now));
 
-    private SeatAllocation WithOffersUntilNextDay(SeatAllocation given, DateTimeOffset now)
+    private SeatAllocation WithOffersUntilNextDay(SeatAllocation allocation, DateTimeOffset now)
     {
         var next = Schedule.NextStart(now);
-        var late = given.Seats.All.Values.Where(it => it.State == RegistrationState.Offered && it.OfferUntil > next);
-        return late.Aggregate(given, (so, who) => so.Put(who with { OfferUntil = next, Cause = SeatCause.Reshaped }));
+        var late = allocation.Seats.All.Values.Where(it =>
+            it.State == RegistrationState.Offered && it.OfferUntil > next
+        );
+        return late.Aggregate(allocation, (current, who) =>
+            current.Put(who with { OfferUntil = next, Cause = SeatCause.Reshaped })
+        );
     }
 
     private bool IsTaking(DateTimeOffset now) => IsRegistrationOpen && Schedule.NextStart(now) is not null;
@@ -361,7 +387,7 @@ internal sealed partial record Activity
     private static readonly TimeSpan DoorsOpenBefore = TimeSpan.FromHours(3);
 
     /// <summary>The allocator with the activity's rules. An offer never lasts beyond the start of the next day.</summary>
-    private SeatAllocator Giving(DateTimeOffset now) =>
+    private SeatAllocator AllocatorAt(DateTimeOffset now) =>
         new(
             Rules.MostPasses,
             Rules.OfferHours == 0 ? null : Earlier(now.AddHours(Rules.OfferHours), Schedule.NextStart(now))
@@ -375,29 +401,28 @@ internal sealed partial record Activity
     /// <summary>Cancels registrations whose offer expired. Those that did not choose in time are kept or lose their seats, as announced to them.</summary>
     private ImmutableArray<ActivityEvent> ExpireDue(DateTimeOffset now)
     {
-        var given = SeatAllocation.Nothing(Seats);
-        foreach (var who in Seats.EndedBy(now).Select(it => given.Seats.Find(it.Id)!).Where(it => it.IsActive))
+        var allocation = SeatAllocation.Nothing(Seats);
+        foreach (var who in Seats.EndedBy(now).Select(it => allocation.Seats.Find(it.Id)!).Where(it => it.IsActive))
         {
-            given =
-                who.State == RegistrationState.Offered || Unanswered == Unanswered.Release
-                    ? Without(
-                        given,
-                        who,
-                        who.State == RegistrationState.Offered ? SeatCause.OfferExpired : SeatCause.NotChosen,
-                        now
-                    )
-                    : given.Put(who with { ChooseUntil = null });
+            allocation = who.State switch
+            {
+                RegistrationState.Offered => Without(allocation, who, SeatCause.OfferExpired, now),
+                _ when Unanswered == Unanswered.Release => Without(allocation, who, SeatCause.NotChosen, now),
+                _ => allocation.Put(who with { ChooseUntil = null }),
+            };
         }
 
-        var cause = given.Changed.Any(it => it.Cause == SeatCause.OfferExpired)
+        var cause = allocation.Changed.Any(it => it.Cause == SeatCause.OfferExpired)
             ? SeatCause.OfferExpired
             : SeatCause.NotChosen;
-        return Changes(Seats, IsTaking(now) ? Giving(now).FillFreeSeats(given, cause) : given);
+        return Changes(Seats, IsTaking(now) ? AllocatorAt(now).FillFreeSeats(allocation, cause) : allocation);
     }
 
     /// <summary>Cancels the registrations whose registrant is no longer known, because they can neither attend nor be notified.</summary>
-    private static SeatAllocation WithoutRegistrants(SeatAllocation given) =>
-        given.Seats.All.Values.Where(it => it.IsActive).Aggregate(given, (so, who) => so.Put(Erased(who)));
+    private static SeatAllocation WithoutRegistrants(SeatAllocation allocation) =>
+        allocation
+            .Seats.All.Values.Where(it => it.IsActive)
+            .Aggregate(allocation, (current, who) => current.Put(Erased(who)));
 
     private static Registration Erased(Registration who) =>
         who with
@@ -408,33 +433,33 @@ internal sealed partial record Activity
             Cause = SeatCause.Erased,
         };
 
-    private static SeatAllocation Forgetting(SeatAllocation given, DateTimeOffset now) =>
-        given
+    private static SeatAllocation Forgetting(SeatAllocation allocation, DateTimeOffset now) =>
+        allocation
             .Seats.ForgottenBy(now)
             .ToArray()
-            .Aggregate(given, (so, who) => so.Put(who with { Cause = SeatCause.Erased }));
+            .Aggregate(allocation, (current, who) => current.Put(who with { Cause = SeatCause.Erased }));
 
     private Decision<ActivityEvent> Ended(Registration who, SeatCause cause, DateTimeOffset now)
     {
         var withDays = DaysOf(who) is { IsEmpty: false } days ? who with { Days = days } : who;
-        var given = Without(SeatAllocation.Nothing(Seats), withDays, cause, now);
-        return Recorded(IsTaking(now) ? Giving(now).FillFreeSeats(given, cause) : given);
+        var allocation = Without(SeatAllocation.Nothing(Seats), withDays, cause, now);
+        return Recorded(IsTaking(now) ? AllocatorAt(now).FillFreeSeats(allocation, cause) : allocation);
     }
 
     /// <summary>Cancels a registration and its repeats.</summary>
     private static SeatAllocation Without(
-        SeatAllocation given,
+        SeatAllocation allocation,
         Registration who,
         SeatCause cause,
         DateTimeOffset now
     ) =>
-        given
+        allocation
             .Seats.RepeatsOf(who.Id)
             .Where(it => it.IsActive)
             .Prepend(who)
             .ToArray()
-            .Aggregate(given, (so, registration) =>
-                so.Put(
+            .Aggregate(allocation, (current, registration) =>
+                current.Put(
                     registration with
                     {
                         State = RegistrationState.Cancelled,
@@ -446,14 +471,14 @@ internal sealed partial record Activity
                 )
             );
 
-    private Decision<ActivityEvent> Recorded(SeatAllocation given) => Changes(Seats, given);
+    private Decision<ActivityEvent> Recorded(SeatAllocation allocation) => Changes(Seats, allocation);
 
-    private static ImmutableArray<ActivityEvent> Changes(Seats before, SeatAllocation given)
+    private static ImmutableArray<ActivityEvent> Changes(Seats before, SeatAllocation allocation)
     {
         HashSet<long> gone = [];
         return
         [
-            .. given
+            .. allocation
                 .Changed.Select(registration => new SeatChange(
                     registration.Id,
                     registration.State,
@@ -466,7 +491,7 @@ internal sealed partial record Activity
                     Party: before.Find(registration.Id)!.Party == registration.Party ? null : registration.Party,
                     Days: before.Find(registration.Id)!.Days == registration.Days ? null : registration.Days
                 ))
-                .Chunk(MostInOneEvent)
+                .Chunk(MaxChangesPerEvent)
                 .Select(it => new SeatsChanged([.. it])),
         ];
     }

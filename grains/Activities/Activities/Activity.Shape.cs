@@ -23,13 +23,15 @@ internal sealed partial record Activity
     /// <param name="change">The requested change.</param>
     /// <param name="reasonHash">The hash of the reason's text.</param>
     /// <param name="surroundings">The houses, if the place may change.</param>
+    /// <param name="isHouseMissing">True if a newly named house does not exist.</param>
     public Decision<ActivityEvent> Reshape(
         Caller by,
         long? basedOn,
         ShapeChange change,
         string reasonHash,
         DateTimeOffset now,
-        Surroundings? surroundings = null
+        Surroundings? surroundings = null,
+        bool isHouseMissing = false
     )
     {
         if ((ForOrganisers(by) ?? Stale(basedOn) ?? CheckInput(change)) is { } refused)
@@ -51,7 +53,7 @@ internal sealed partial record Activity
             !hasOtherPlace && IsOnlyReason(change) && reasonHash != ReasonHash
                 ? edited.Then(_ => CorrectReason(reasonHash, now))
                 : edited.Then(events => With(events).ChangeShapeWithReason(by, change, reasonHash, hasOtherPlace, now));
-        return reshaped.Then(_ => ConfirmSchedule(HasTimeAndPlace(change), now));
+        return reshaped.Then(_ => ConfirmSchedule(HasTimeAndPlace(change), now)).Unless(CheckHouse(isHouseMissing));
     }
 
     /// <summary>An edit together with the format, state and schedule: all of it is recorded, or nothing.</summary>
@@ -229,13 +231,15 @@ internal sealed partial record Activity
             _ => Format,
         };
         var (seats, unplanned) = NewSeats(change, format, halts, SharesEnd(times, now) ?? newSharesUntil);
-        var refusal =
-            Phase >= ActivityPhase.Held
-                ? ActivityRefusals.IsOver
-                : schedule.Refusal
-                    ?? unplanned
-                    ?? UnseatsWhoAttended(seats!)
-                    ?? (halts ? null : ActivityDraft.Check(seats!, format, [.. Organisers, .. Sharers], times!));
+        if (Phase >= ActivityPhase.Held)
+        {
+            return ActivityRefusals.IsOver;
+        }
+
+        var refusal = schedule.Refusal
+            ?? unplanned
+            ?? UnseatsWhoAttended(seats!)
+            ?? (halts ? null : ActivityDraft.Check(seats!, format, [.. Organisers, .. Sharers], times!));
         if (refusal is not null)
         {
             return refusal;
@@ -290,35 +294,29 @@ internal sealed partial record Activity
         var known = reshaped.IsForgotten
             ? WithoutRegistrants(SeatAllocation.Nothing(reshaped.Seats))
             : SeatAllocation.Nothing(reshaped.Seats);
-        var given =
-            reshaped.Halt != ActivityHalt.None
-                ? Halted(known)
-                : reshaped.Rehoused(
-                    known,
-                    moved,
-                    asksAgain: Unanswered == Unanswered.Keep && reshaped.Unanswered == Unanswered.Release,
-                    now
-                );
-        foreach (var change in Changes(reshaped.Seats, given))
+        var asksAgain = Unanswered == Unanswered.Keep && reshaped.Unanswered == Unanswered.Release;
+        var isHalted = reshaped.Halt != ActivityHalt.None;
+        var allocation = isHalted ? Halted(known) : reshaped.Rehoused(known, moved, asksAgain, now);
+        foreach (var change in Changes(reshaped.Seats, allocation))
         {
             yield return change;
         }
 
         // An activity that was over at the upgrade has kept its concealed repeats, and can get a new date.
-        if ((reshaped with { Seats = given.Seats }).ConvertRepeats(now) is { Repeats.IsEmpty: false } converted)
+        if ((reshaped with { Seats = allocation.Seats }).ConvertRepeats(now) is { Repeats.IsEmpty: false } converted)
         {
             yield return converted;
         }
     }
 
     /// <summary>Puts offered seats back on the waiting list and ends all pending choices.</summary>
-    private static SeatAllocation Halted(SeatAllocation given) =>
-        given
+    private static SeatAllocation Halted(SeatAllocation allocation) =>
+        allocation
             .Seats.All.Values.Where(it =>
                 it.State == RegistrationState.Offered || (it.IsActive && it.ChooseUntil is not null)
             )
-            .Aggregate(given, (so, who) =>
-                so.Put(
+            .Aggregate(allocation, (current, who) =>
+                current.Put(
                     who with
                     {
                         State =
@@ -336,26 +334,26 @@ internal sealed partial record Activity
     /// Moves registrations out of a removed mode into the other one, takes back seats from the last to arrive where there are fewer, and gives the free seats
     /// to the waiting list.
     /// </summary>
-    /// <param name="given">The changes so far.</param>
+    /// <param name="allocation">The changes so far.</param>
     /// <param name="moved">True if the date changed.</param>
     /// <param name="asksAgain">True if not choosing now costs the seat, and did not when registrants were first asked.</param>
-    private SeatAllocation Rehoused(SeatAllocation given, bool moved, bool asksAgain, DateTimeOffset now)
+    private SeatAllocation Rehoused(SeatAllocation allocation, bool moved, bool asksAgain, DateTimeOffset now)
     {
-        var giving = Giving(now);
+        var allocator = AllocatorAt(now);
         var until = ChooseBy(now);
-        var attended = given.Seats.All.Values.Where(it =>
+        var attended = allocation.Seats.All.Values.Where(it =>
             it.State == RegistrationState.Attended || it.LeftAfterAttending
         );
         foreach (var who in attended.Where(it => Seats.Of(it.Mode) is null))
         {
             var cause = who.Cause == SeatCause.Erased ? who.Cause : SeatCause.Reshaped;
-            given = given.Put(who with { Mode = OtherThan(who.Mode), Cause = cause });
+            allocation = allocation.Put(who with { Mode = OtherThan(who.Mode), Cause = cause });
         }
 
-        foreach (var who in given.Seats.All.Values.Where(it => it.IsActive && Seats.Of(it.Mode) is null))
+        foreach (var who in allocation.Seats.All.Values.Where(it => it.IsActive && Seats.Of(it.Mode) is null))
         {
-            given = giving.Come(
-                given,
+            allocation = allocator.Come(
+                allocation,
                 who with
                 {
                     Mode = OtherThan(who.Mode),
@@ -367,27 +365,28 @@ internal sealed partial record Activity
         }
 
         var displaced = Enum.GetValues<AttendanceMode>()
-            .Aggregate(given, (so, mode) => Seating.SeatAllocator.TakeBack(so, mode, SeatCause.Reshaped));
+            .Aggregate(allocation, (current, mode) =>
+                Seating.SeatAllocator.TakeBack(current, mode, SeatCause.Reshaped)
+            );
         var asked = displaced
-            .Changed[given.Changed.Length..]
-            .Aggregate(displaced, (so, who) => so.Put(who with { ChooseUntil = until }));
-        var reminded =
-            moved ? Reminded(asked, until, it => true)
-            : asksAgain ? Reminded(asked, until, it => it.ChooseUntil is not null)
-            : asked;
+            .Changed[allocation.Changed.Length..]
+            .Aggregate(displaced, (current, who) => current.Put(who with { ChooseUntil = until }));
+        var reminded = moved || asksAgain ? Reminded(asked, until, it => moved || it.ChooseUntil is not null) : asked;
         reminded = WithOffersUntilNextDay(reminded, now);
-        return IsTaking(now) ? giving.FillFreeSeats(reminded, SeatCause.Reshaped) : reminded;
+        return IsTaking(now) ? allocator.FillFreeSeats(reminded, SeatCause.Reshaped) : reminded;
     }
 
     /// <summary>Asks the matching registrants to choose until the given time.</summary>
     private static SeatAllocation Reminded(
-        SeatAllocation given,
+        SeatAllocation allocation,
         DateTimeOffset until,
         Func<Registration, bool> isIncluded
     ) =>
-        given
+        allocation
             .Seats.All.Values.Where(it => it.IsActive && isIncluded(it) && it.ChooseUntil != until)
-            .Aggregate(given, (so, who) => so.Put(who with { ChooseUntil = until, Cause = SeatCause.Reshaped }));
+            .Aggregate(allocation, (current, who) =>
+                current.Put(who with { ChooseUntil = until, Cause = SeatCause.Reshaped })
+            );
 
     private static AttendanceMode OtherThan(AttendanceMode mode) =>
         mode == AttendanceMode.Physical ? AttendanceMode.Digital : AttendanceMode.Physical;

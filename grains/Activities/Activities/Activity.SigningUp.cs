@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Callers;
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 
@@ -37,7 +38,8 @@ internal sealed partial record Activity
             ?? CheckWhoRegisters(by, registration)
             ?? CheckNotRegistered(earlier, now)
             ?? CheckSignUpIsOpen(by, now)
-            ?? CheckRequestedSeats(by, requested);
+            ?? CheckRequestedSeats(by, requested)
+            ?? CheckDetails(registration.Details);
         if (refusal is not null)
         {
             return refusal;
@@ -54,6 +56,9 @@ internal sealed partial record Activity
             EnteredWith = registration.Person is null ? null : by.Key,
         };
     }
+
+    private static Refusal? CheckDetails(RegistrantDetails? details) =>
+        details is null ? null : RegistrantDetailsFields.All.Check(details);
 
     private Refusal? CheckWhoRegisters(Caller by, NewRegistration registration)
     {

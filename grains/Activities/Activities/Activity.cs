@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Consents;
@@ -173,13 +174,20 @@ internal sealed partial record Activity
     public Refusal? Hidden(Caller by) => IsPublic || Concerns(by) ? null : ActivityRefusals.NotFound;
 
     /// <summary>Why the caller may not manage the activity; null if they may.</summary>
-    public Refusal? ForOrganisers(Caller by) =>
-        Hidden(by)
-        ?? (
-            Organisers.Any(by.MayEditFor) ? null
-            : Organisers.Any(by.MayReadFor) ? CommonRefusals.NotAnEditor
-            : ActivityRefusals.NotAnOrganiser
-        );
+    public Refusal? ForOrganisers(Caller by)
+    {
+        if (Hidden(by) is { } hidden)
+        {
+            return hidden;
+        }
+
+        if (Organisers.Any(by.MayEditFor))
+        {
+            return null;
+        }
+
+        return Organisers.Any(by.MayReadFor) ? CommonRefusals.NotAnEditor : ActivityRefusals.NotAnOrganiser;
+    }
 
     /// <summary>True for editors of a partner that co-organises the activity.</summary>
     public bool IsCoOrganiser(Caller by) =>
@@ -188,16 +196,11 @@ internal sealed partial record Activity
     /// <summary>The activity's state as the caller sees it, given their registrations.</summary>
     public ActivityStanding StandingOf(Caller by, IEnumerable<RegistrationId> registrations, DateTimeOffset now)
     {
-        var seat = IsCommissioner(by)
-            ? null
-            : registrations
-                .Select(Seats.Find)
-                .FirstOrDefault(registration =>
-                    registration
-                        is { State: RegistrationState.Registered or RegistrationState.Attended }
-                            or { LeftAfterAttending: true }
-                )
-                ?.Id;
+        static bool IsParticipant(Registration? registration) =>
+            registration?.State is RegistrationState.Registered or RegistrationState.Attended
+            || registration is { LeftAfterAttending: true };
+
+        var seat = IsCommissioner(by) ? null : registrations.Select(Seats.Find).FirstOrDefault(IsParticipant)?.Id;
         return new(
             State,
             Halt == ActivityHalt.None && Schedule.HasBegun(now),
@@ -218,18 +221,22 @@ internal sealed partial record Activity
     }
 
     /// <summary>Records a message to the participants. Each one is new, also with the same text.</summary>
-    public Decision<ActivityEvent> SendMessage(Caller by, string text, string textHash, DateTimeOffset now) =>
-        (
-            ForOrganisers(by)
-            ?? (
-                !IsPublic ? ActivityRefusals.NotConfirmed
-                : string.IsNullOrWhiteSpace(text) ? ActivityRefusals.NoMessage
-                : null
-            )
-        )
-            is { } refusal
-            ? refusal
-            : new ActivityMessageSent(textHash, now);
+    /// <param name="rawText">The text before it was normalised, to which the limit applies; null if it is the same.</param>
+    public Decision<ActivityEvent> SendMessage(
+        Caller by,
+        string text,
+        string textHash,
+        DateTimeOffset now,
+        string? rawText = null
+    ) =>
+        ForOrganisers(by) switch
+        {
+            { } refusal => refusal,
+            _ when !IsPublic => ActivityRefusals.NotConfirmed,
+            _ when string.IsNullOrWhiteSpace(text) => ActivityRefusals.NoMessage,
+            _ when CommandTextFields.Message.Check(rawText ?? text) is { } tooLong => tooLong,
+            _ => new ActivityMessageSent(textHash, now),
+        };
 
     /// <summary>Records that an organiser sees a seat link, each time.</summary>
     public Decision<ActivityEvent> ShowPrivateLink(Caller by, RegistrationId id) =>

@@ -22,43 +22,43 @@ internal static partial class ActivityAnnouncement
     public static IEnumerable<UpdateId> IdsFor(ActivityId id, Activity activity) =>
         Enumerable.Range(0, activity.IsAnnounced ? activity.TimesUnlisted + 1 : 0).Select(it => IdFor(id, it));
 
-    /// <param name="of">The activity.</param>
+    /// <param name="activity">The activity.</param>
     /// <param name="organisers">The organisers' names, the owner's first.</param>
     /// <param name="reason">The reason for the last format or schedule change.</param>
     /// <param name="house">The name of the centre in whose house it is.</param>
     /// <param name="inDoubt">The coming days on which people should ring first.</param>
     public static UpdateText Of(
-        Activity of,
+        Activity activity,
         IReadOnlyList<string> organisers,
         string? reason,
         string? house = null,
         DateOnly[]? inDoubt = null
     )
     {
-        var profile = of.Facts!.Profile;
+        var profile = activity.Facts!.Profile;
         AnnouncementWords words = new(profile.Language);
         var place =
             house is not null && profile.Place is not null ? $"{house}, {profile.Place}" : house ?? profile.Place;
-        var heading = of.Halt switch
+        var heading = activity.Halt switch
         {
             ActivityHalt.Cancelled => $"{words.Cancelled}: {profile.Title}",
             ActivityHalt.Postponed => $"{words.Postponed}: {profile.Title}",
             _ => profile.Title,
         };
-        var time = of.Halt == ActivityHalt.Postponed ? null : words.TimeOf(of.Times);
+        var time = activity.Halt == ActivityHalt.Postponed ? null : words.TimeOf(activity.Times);
         var organisersLabel = organisers.Count == 1 ? words.Organiser : words.Organisers;
-        var signUp = of.IsRegistrationOpen ? words.IsOpenUntil(of.Facts.SignUpUntil) : null;
+        var signUp = activity.IsRegistrationOpen ? words.IsOpenUntil(activity.Facts.SignUpUntil) : null;
         var summary = (profile.Summary ?? "").Split('\n').Select(Line);
         var link = profile.Url is { } url ? $"{words.More}: <{new Uri(url).AbsoluteUri}>" : null;
         string?[] paragraphs =
         [
             Labelled(words.RingFirst, words.Days(inDoubt ?? [])),
-            Different(of, words),
-            of.Reshaping is null ? null : Labelled(words.Reason, reason),
+            Different(activity, words),
+            activity.Reshaping is null ? null : Labelled(words.Reason, reason),
             $"{words.Kind(profile.Kind)}.",
             Labelled(words.When, time),
-            Labelled(words.CourseDays, DaysOf(of, words)),
-            Labelled(words.Where, Place(of.Format, place, words)),
+            Labelled(words.CourseDays, DaysOf(activity, words)),
+            Labelled(words.Where, Place(activity.Format, place, words)),
             Labelled(organisersLabel, words.Enumerate(organisers)),
             Labelled(words.Price, profile.Price),
             signUp,
@@ -72,8 +72,8 @@ internal static partial class ActivityAnnouncement
         );
     }
 
-    private static string? Different(Activity of, AnnouncementWords words) =>
-        of switch
+    private static string? Different(Activity activity, AnnouncementWords words) =>
+        activity switch
         {
             { Reshaping: null } => null,
             { Halt: ActivityHalt.Cancelled } => words.IsCancelled,
@@ -83,7 +83,7 @@ internal static partial class ActivityAnnouncement
                 new[]
                 {
                     reshaping.IsResumed ? words.IsResumed : null,
-                    reshaping.HasOtherFormat ? words.Became(of.Format) : null,
+                    reshaping.HasOtherFormat ? words.Became(activity.Format) : null,
                     reshaping.IsMoved ? words.IsMoved : null,
                     reshaping.HasOtherPlace ? words.HasOtherPlace : null,
                     reshaping is { IsResumed: false, HasOtherFormat: false, IsMoved: false, HasOtherPlace: false }
@@ -94,10 +94,10 @@ internal static partial class ActivityAnnouncement
         };
 
     /// <summary>A course's start and end stay the same if a day between them moves.</summary>
-    private static string? DaysOf(Activity of, AnnouncementWords words)
+    private static string? DaysOf(Activity activity, AnnouncementWords words)
     {
-        var days = of.Schedule.Meetings;
-        if (days.Length < 2 || of.Halt != ActivityHalt.None)
+        var days = activity.Schedule.Meetings;
+        if (days.Length < 2 || activity.Halt != ActivityHalt.None)
         {
             return null;
         }
@@ -114,10 +114,17 @@ internal static partial class ActivityAnnouncement
         };
 
     /// <summary>One line of text, escaped for Markdown, that ends with a punctuation mark.</summary>
-    private static string? Labelled(string label, string? text) =>
-        string.IsNullOrWhiteSpace(text) ? null
-        : Spaces().Replace(text, " ").Trim() is var line && line[^1] is '.' or '!' or '?' ? Line($"{label}: {line}")
-        : Line($"{label}: {line}.");
+    private static string? Labelled(string label, string? text)
+    {
+        if (string.IsNullOrWhiteSpace(text))
+        {
+            return null;
+        }
+
+        var line = Spaces().Replace(text, " ").Trim();
+        var hasPunctuation = line[^1] is '.' or '!' or '?';
+        return hasPunctuation ? Line($"{label}: {line}") : Line($"{label}: {line}.");
+    }
 
     private static string Line(string text) => string.Join('\n', MarkdownInlines.Lines([new Words(text)]));
 

@@ -210,21 +210,26 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
 
     public string? MessageFor(Activity before, Activity after) => ActivityOutbox.MessageFor(before, after);
 
-    private static SearchDocument? SearchDocumentOf(Activity of) =>
-        !of.IsListed || of.Facts is not { Profile: var profile }
-            ? null
-            : new()
-            {
-                Kind = ThingKind.Activity,
-                Dated = of.Times.Starts,
-                Known = of.Created,
-                Texts = [new(profile.Language, null, profile.Title, string.Join(" · ", SearchedTexts(of.Facts)))],
-                Centres = [.. of.Centres],
-                Members = [.. of.MemberConsents.Members],
-                Networks = profile.Network is { } network ? [network] : [],
-                Topics = profile.Topics,
-                Tags = profile.Tags ?? [],
-            };
+    private static SearchDocument? SearchDocumentOf(Activity activity)
+    {
+        if (!activity.IsListed || activity.Facts is not { Profile: var profile })
+        {
+            return null;
+        }
+
+        return new()
+        {
+            Kind = ThingKind.Activity,
+            Dated = activity.Times.Starts,
+            Known = activity.Created,
+            Texts = [new(profile.Language, null, profile.Title, string.Join(" · ", SearchedTexts(activity.Facts)))],
+            Centres = [.. activity.Centres],
+            Members = [.. activity.MemberConsents.Members],
+            Networks = profile.Network is { } network ? [network] : [],
+            Topics = profile.Topics,
+            Tags = profile.Tags ?? [],
+        };
+    }
 
     private static IEnumerable<string> SearchedTexts(ActivityFacts facts) =>
         [

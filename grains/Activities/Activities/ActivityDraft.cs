@@ -36,15 +36,23 @@ internal static class ActivityDraft
     {
         if (time is { Starts: { } starts, Ends: { } ends, Period: null })
         {
-            var (from, notFrom) = Oslo.InstantOf(starts);
-            var (to, notTo) = Oslo.InstantOf(ends);
-            return (notFrom ?? notTo ?? (to <= from ? ActivityRefusals.EndsBefore : null)) is { } refusal
-                ? (null, refusal)
-                : (new(from, to, null), null);
+            var (from, startRefusal) = Oslo.InstantOf(starts);
+            var (to, endRefusal) = Oslo.InstantOf(ends);
+            if ((startRefusal ?? endRefusal) is { } refusal)
+            {
+                return (null, refusal);
+            }
+
+            return to <= from ? (null, ActivityRefusals.EndsBefore) : (new(from, to, Period: null), null);
         }
 
-        return time is not { Starts: null, Ends: null, Period: { } period } ? (null, ActivityRefusals.NoTime)
-            : Period.TryParse(period, out _) ? (new(Starts: null, Ends: null, period), null)
+        if (time is not { Starts: null, Ends: null, Period: { } period })
+        {
+            return (null, ActivityRefusals.NoTime);
+        }
+
+        return Period.TryParse(period, out _)
+            ? (new(Starts: null, Ends: null, period), null)
             : (null, ActivityRefusals.NotAPeriod);
     }
 
@@ -57,36 +65,47 @@ internal static class ActivityDraft
     /// <summary>The planned seats after a change. A mode that it does not name keeps its seats, and so do shares in <paramref name="kept"/>.</summary>
     public static (PlannedSeats? Seats, Refusal? Refusal) SeatsOf(
         SeatPlan plan,
-        PlannedSeats now,
+        PlannedSeats current,
         ImmutableArray<AttendanceMode> kept
     )
     {
         var (seats, refusal) = SeatsOf(plan);
-        var isPartial =
-            (plan.Physical is null && now.Physical is not null) || (plan.Digital is null && now.Digital is not null);
-        return seats is null
-            ? (seats, refusal)
-            : (
-                new(
-                    PoolOf(plan.Physical, now.Physical, AttendanceMode.Physical),
-                    PoolOf(plan.Digital, now.Digital, AttendanceMode.Digital),
-                    seats.SharesUntil ?? (isPartial || !kept.IsDefaultOrEmpty ? now.SharesUntil : null)
-                ),
-                null
-            );
+        if (seats is null)
+        {
+            return (null, refusal);
+        }
 
-        PoolPlan? PoolOf(PoolPlan? given, PoolPlan? was, AttendanceMode mode) =>
-            given is null ? was
-            : was is not null && kept.Contains(mode) ? given with { Shares = was.Shares }
-            : given;
+        var isPartial =
+            (plan.Physical is null && current.Physical is not null)
+            || (plan.Digital is null && current.Digital is not null);
+        var keepsShares = isPartial || !kept.IsDefaultOrEmpty;
+        PlannedSeats merged = new(
+            PoolOf(plan.Physical, current.Physical, AttendanceMode.Physical),
+            PoolOf(plan.Digital, current.Digital, AttendanceMode.Digital),
+            seats.SharesUntil ?? (keepsShares ? current.SharesUntil : null)
+        );
+        return (merged, null);
+
+        PoolPlan? PoolOf(PoolPlan? sent, PoolPlan? stored, AttendanceMode mode)
+        {
+            if (sent is null)
+            {
+                return stored;
+            }
+
+            return stored is not null && kept.Contains(mode) ? sent with { Shares = stored.Shares } : sent;
+        }
     }
 
     /// <summary>The link of the online meeting: the given value, null for an empty string, or the previous value if none is given.</summary>
     public static (string? Meeting, Refusal? Refusal) MeetingOf(string? given, string? was) =>
-        given is null ? (was, null)
-        : given.Length == 0 ? (null, null)
-        : HttpUrl.Is(given) ? (given, null)
-        : (was, ActivityRefusals.NotAnAddress);
+        given switch
+        {
+            null => (was, null),
+            "" => (null, null),
+            _ when HttpUrl.Is(given) => (given, null),
+            _ => (was, ActivityRefusals.NotAnAddress),
+        };
 
     public static Refusal? Check(ActivityProfile profile) =>
         profile switch
@@ -133,17 +152,16 @@ internal static class ActivityDraft
         return hasShares && sharesLastUntilStart ? ActivityRefusals.SharesWithoutDate : null;
     }
 
-    public static Refusal? Check(SeatRules rules) =>
-        rules
-            is {
-                LargestParty: >= 1 and <= 100,
-                OfferHours: >= 0 and <= 720,
-                MostPasses: >= 0 and <= 100,
-                ChoiceDays: >= 1 and <= 60,
-                RetentionDays: >= 0 and <= 730
-            }
-            ? null
-            : ActivityRefusals.RulesOutOfReach;
+    public static Refusal? Check(SeatRules rules)
+    {
+        var isInRange =
+            rules?.LargestParty is >= 1 and <= 100
+            && rules.OfferHours is >= 0 and <= 720
+            && rules.MostPasses is >= 0 and <= 100
+            && rules.ChoiceDays is >= 1 and <= 60
+            && rules.RetentionDays is >= 0 and <= 730;
+        return isInRange ? null : ActivityRefusals.RulesOutOfReach;
+    }
 
     /// <summary>Checks that a text is a single line, if there is one.</summary>
     public static Refusal? CheckLine(string? text) =>
@@ -151,24 +169,35 @@ internal static class ActivityDraft
 
     /// <summary>Checks that a certificate needs no more days than there are. While the dates are not known, any number is possible.</summary>
     public static Refusal? Check(int? certificateAfter, ActivityFacts facts) =>
-        certificateAfter is null
-        || (
-            certificateAfter >= 1
-            && (
-                facts.Times.Starts is null
-                || certificateAfter <= Math.Max(1, PlannedDays.Of(facts.Times, facts.Programme).Length)
-            )
-        )
-            ? null
-            : ActivityRefusals.MoreDaysThanThereAre;
+        certificateAfter switch
+        {
+            null => null,
+            < 1 => ActivityRefusals.MoreDaysThanThereAre,
+            _ when facts.Times.Starts is null => null,
+            _ when certificateAfter <= Math.Max(1, PlannedDays.Of(facts.Times, facts.Programme).Length) => null,
+            _ => ActivityRefusals.MoreDaysThanThereAre,
+        };
 
     /// <summary>Checks that each session lies within the activity's time.</summary>
-    public static Refusal? Check(PlannedTime times, ImmutableArray<ShownSession> sessions) =>
-        sessions.IsEmpty ? null
-        : times is not { Starts: { } starts, Ends: { } ends } ? ActivityRefusals.NeedsTimes
-        : sessions.Any(it => it.Ends < it.Starts) ? ActivityRefusals.EndsBefore
-        : sessions.Any(it => it.Starts < starts || it.Ends > ends) ? ActivityRefusals.OutsideOfIt
-        : null;
+    public static Refusal? Check(PlannedTime times, ImmutableArray<ShownSession> sessions)
+    {
+        if (sessions.IsEmpty)
+        {
+            return null;
+        }
+
+        if (times is not { Starts: { } starts, Ends: { } ends })
+        {
+            return ActivityRefusals.NeedsTimes;
+        }
+
+        if (sessions.Any(it => it.Ends < it.Starts))
+        {
+            return ActivityRefusals.EndsBefore;
+        }
+
+        return sessions.Any(it => it.Starts < starts || it.Ends > ends) ? ActivityRefusals.OutsideOfIt : null;
+    }
 
     private static bool AreShares(PoolPlan pool, ImmutableArray<OrganisationId> organisers) =>
         pool.Shares.IsEmpty
@@ -189,23 +218,22 @@ internal static class ActivityDraft
         var sessions = ImmutableArray.CreateBuilder<ShownSession>();
         foreach (var session in programme)
         {
-            var (from, notFrom) = Oslo.InstantOf(session.Starts);
-            var (to, notTo) = Oslo.InstantOf(session.Ends);
+            var (from, startRefusal) = Oslo.InstantOf(session.Starts);
+            var (to, endRefusal) = Oslo.InstantOf(session.Ends);
             string?[] lines = [session.Title, session.Track, session.Room, .. session.Speakers.Select(who => who.Role)];
-            if (
-                (
-                    notFrom
-                    ?? notTo
-                    ?? (
-                        to < from ? ActivityRefusals.EndsBefore
-                        : lines.Any(line => line is not null && !OneLine.Is(line)) ? ActivityRefusals.NotOneLine
-                        : null
-                    )
-                ) is
-                { } refusal
-            )
+            if ((startRefusal ?? endRefusal) is { } refusal)
             {
                 return ([], refusal);
+            }
+
+            if (to < from)
+            {
+                return ([], ActivityRefusals.EndsBefore);
+            }
+
+            if (lines.Any(line => line is not null && !OneLine.Is(line)))
+            {
+                return ([], ActivityRefusals.NotOneLine);
             }
 
             sessions.Add(new(from!.Value, to!.Value, session.Title, session.Track, session.Room, session.Speakers));

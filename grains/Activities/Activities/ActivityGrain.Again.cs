@@ -29,13 +29,15 @@ internal sealed partial class ActivityGrain
         }
 
         // Pictures belong to a centre, which may have deleted it.
-        return
-            plan.Profile.Picture is { Value.Length: > 0 } picture
-            && (await GrainFactory.Picture(picture).Get(cancellation)).Value?.Owner != plan.Owner
-            ? plan with
+        if (PictureOf(plan.Profile.Picture) is { } id)
+        {
+            var picture = await GrainFactory.Picture(id).Get(cancellation);
+            if (picture.Value?.Owner != plan.Owner)
             {
-                Profile = plan.Profile with { Picture = null },
+                plan = plan with { Profile = plan.Profile with { Picture = null } };
             }
-            : plan;
+        }
+
+        return plan;
     }
 }

@@ -21,7 +21,7 @@ internal sealed partial class ActivityGrain
         RecordEdit(
             command,
             change,
-            (it, edit, context, _) => it.Change(command.By, basedOn, edit, context, Clock.Now()),
+            (it, edit, context, _) => it.Edit(command.By, basedOn, edit, context, Clock.Now()),
             AppendExtras.None,
             cancellation
         );
@@ -56,9 +56,17 @@ internal sealed partial class ActivityGrain
             CommandChecks checks
         )
         {
-            var decision = activity.Save(command.By, basedOn, edit, shape, reason.Hash, context, Clock.Now());
-            recorded = checks.Apply(activity, decision, Clock.Now()).Events;
-            return decision.Unless(Activity.LacksReason(recorded, reason.Body));
+            (var decision, recorded) = activity.EditWithShape(
+                command.By,
+                basedOn,
+                edit,
+                shape,
+                reason.Hash,
+                context,
+                checks,
+                Clock.Now()
+            );
+            return decision;
         }
     }
 
@@ -71,58 +79,83 @@ internal sealed partial class ActivityGrain
         CancellationToken cancellation
     )
     {
-        if (
-            await Missing(
-                command.By,
-                change.Fields?.Picture ?? change.Profile?.Picture,
-                change.Fields?.Offering ?? change.Profile?.Offering,
-                cancellation
-            ) is
-            { } missing
-        )
+        var picture = change.Fields?.Picture ?? change.Profile?.Picture;
+        var offering = change.Fields?.Offering ?? change.Profile?.Offering;
+        var references = await LoadReferences(command.By, picture, offering, cancellation);
+        if (Activity.CheckReferences(references) is { } refusal)
         {
-            return missing;
+            return refusal;
         }
 
-        var now = Journal.Durable.State.Facts?.Profile;
+        var stored = Journal.Durable.State.Facts?.Profile;
         if (change.Profile is { } profile)
         {
-            change = change with
+            profile = profile with
             {
-                Profile = profile with
-                {
-                    Picture = PictureOf(profile.Picture ?? now?.Picture),
-                    Questions = profile.QuestionsAfter(now?.Questions),
-                },
+                Picture = PictureOf(profile.Picture ?? stored?.Picture),
+                Questions = profile.QuestionsAfter(stored?.Questions),
             };
+            change = change with { Profile = profile };
         }
 
-        var context = await ContextFor(
-            change.ProfileFrom(now),
-            change.Organisers ?? [],
-            change.Programme ?? [],
-            cancellation
-        );
-        var partners = (change.ProfileFrom(now)?.Partners ?? []).Select(it => it.Id);
-        var checks = await ChecksFor(command.By, [.. change.Organisers ?? [], .. partners], cancellation);
-        checks = checks with { IsPlaceCorrection = change.IsPlaceCorrection };
-        context = context with { Surroundings = checks.Surroundings };
-        var noHouse = await MissingHouse(change.ProfileFrom(now)?.Location, cancellation);
-        var members = await GrainFactory.MembersAmong(change.InviteMembers, cancellation);
-        var picture = (change.ProfileFrom(now) ?? now)?.Picture;
-        var alt = await AltTextChange.Find(GrainFactory, command.By, picture, change.PictureAlt, cancellation);
+        var (context, checks) = await LoadEditContext(command.By, change, stored, cancellation);
         var outcome = change.ErasesEarlier
             ? await EraseEarlier(command, checks, Decide, ErasedTexts.AfterCorrection, cancellation, extras.Texts)
-            : await Shown(await RecordChecked(command, checks, Decide, extras, cancellation), command.By, cancellation);
-        await alt.Announce(outcome.Succeeded);
+            : await DispatchAndView(
+                await RecordChecked(command, checks, Decide, extras, cancellation),
+                command.By,
+                cancellation
+            );
+        await context.PictureAlt.Announce(outcome.Succeeded);
         return outcome;
 
-        Decision<ActivityEvent> Decide(Activity activity)
+        Decision<ActivityEvent> Decide(Activity activity) => decide(activity, change, context, checks);
+    }
+
+    private async Task<(ActivityContext Context, CommandChecks Checks)> LoadProposalContext(
+        Caller by,
+        NewActivity activity,
+        CancellationToken cancellation
+    )
+    {
+        var profile = activity.Profile;
+        var owner = activity.Owner;
+        var context = await ContextFor(profile, [.. activity.Organisers, owner], activity.Programme, cancellation);
+        var members = await GrainFactory.MembersAmong([owner, .. activity.InviteMembers], cancellation);
+        var openNetworks = await GrainFactory.NetworkQueries.OpenTo(owner, cancellation);
+        context = context with
         {
-            var decision = decide(activity, change, context, checks).Unless(noHouse);
-            decision = activity.Inviting(decision, change.InviteMembers, members);
-            return alt.AddTo(decision, Clock.Now());
-        }
+            NotCentres = context.NotCentres.RemoveAll(it => it == owner && members.Contains(it)),
+            IsOfMember = members.Contains(owner),
+            Members = members,
+            PictureAlt = await AltTextChange.Find(GrainFactory, by, profile.Picture, activity.PictureAlt, cancellation),
+            IsHouseMissing = await IsHouseMissing(profile.Location, cancellation),
+        };
+        var partners = profile.Partners.Select(it => it.Id);
+        var checks = await ChecksFor(by, [owner, .. activity.Organisers, .. partners], cancellation);
+        return (context, checks with { OpenNetworks = openNetworks });
+    }
+
+    private async Task<(ActivityContext Context, CommandChecks Checks)> LoadEditContext(
+        Caller by,
+        ActivityChange change,
+        ActivityProfile? stored,
+        CancellationToken cancellation
+    )
+    {
+        var profile = change.ProfileFrom(stored);
+        var context = await ContextFor(profile, change.Organisers ?? [], change.Programme ?? [], cancellation);
+        var partners = (profile?.Partners ?? []).Select(it => it.Id);
+        var checks = await ChecksFor(by, [.. change.Organisers ?? [], .. partners], cancellation);
+        var picture = (profile ?? stored)?.Picture;
+        context = context with
+        {
+            Surroundings = checks.Surroundings,
+            IsHouseMissing = await IsHouseMissing(profile?.Location, cancellation),
+            Members = await GrainFactory.MembersAmong(change.InviteMembers, cancellation),
+            PictureAlt = await AltTextChange.Find(GrainFactory, by, picture, change.PictureAlt, cancellation),
+        };
+        return (context, checks with { IsPlaceCorrection = change.IsPlaceCorrection });
     }
 
     private async Task<ActivityContext> ContextFor(
@@ -132,13 +165,9 @@ internal sealed partial class ActivityGrain
         CancellationToken cancellation
     )
     {
-        OrganisationId[] named =
-        [
-            .. (profile?.Partners ?? [])
-                .Select(it => it.Id)
-                .Concat(programme.SelectMany(it => it.Speakers).Select(it => it.Organisation).OfType<OrganisationId>())
-                .Distinct(),
-        ];
+        var partners = (profile?.Partners ?? []).Select(it => it.Id);
+        var speakers = programme.SelectMany(it => it.Speakers).Select(it => it.Organisation).OfType<OrganisationId>();
+        OrganisationId[] named = [.. partners.Union(speakers)];
         return new(
             centres.Count == 0 ? [] : await GrainFactory.CentreQueries.Missing([.. centres.Distinct()], cancellation),
             named.Length == 0 ? [] : await GrainFactory.MemberQueries.Missing([.. named], cancellation),
@@ -151,7 +180,7 @@ internal sealed partial class ActivityGrain
     private static PictureId? PictureOf(PictureId? picture) => picture is { Value.Length: > 0 } ? picture : null;
 
     /// <summary>Says which new picture or offering does not exist, or is not for the caller.</summary>
-    private async Task<Refusal?> Missing(
+    private async Task<ActivityReferences> LoadReferences(
         Caller by,
         PictureId? picture,
         OfferingId? offering,
@@ -163,16 +192,16 @@ internal sealed partial class ActivityGrain
             var found = await GrainFactory.Picture(pictureId).Get(cancellation);
             if (found.Value is null || !by.MayEditFor(found.Value.Owner))
             {
-                return ActivityRefusals.NoSuchPicture;
+                return new(IsPictureMissing: true);
             }
         }
 
         if (offering is { } offeringId && offeringId != Journal.Durable.State.Facts?.Profile.Offering)
         {
             var found = await GrainFactory.Offering(offeringId).Get(by, cancellation);
-            return found.Succeeded ? null : ActivityRefusals.NoSuchOffering;
+            return new(IsOfferingMissing: !found.Succeeded);
         }
 
-        return null;
+        return new();
     }
 }

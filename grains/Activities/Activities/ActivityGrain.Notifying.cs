@@ -6,7 +6,7 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>Who hears of a change.</summary>
+/// <summary>Previews and notifications of changes.</summary>
 internal sealed partial class ActivityGrain
 {
     public async Task<Outcome<ShapeOutcome>> PreviewSave(
@@ -29,7 +29,7 @@ internal sealed partial class ActivityGrain
             return decision.Refusal;
         }
 
-        var preview = Outcome(activity, activity.With(decision.Events), shape?.Reason ?? "", by, isDryRun: true);
+        var preview = ShapeOutcomeOf(activity, activity.With(decision.Events), shape?.Reason ?? "", by, isDryRun: true);
         return preview with { Affected = await AffectedIn(decision.Events, cancellation) };
     }
 
@@ -79,18 +79,16 @@ internal sealed partial class ActivityGrain
     private async Task<Surroundings> CurrentSurroundings(CancellationToken cancellation) =>
         (await agenda.Current(cancellation)).Surroundings;
 
-    /// <summary>Refuses a newly named house that does not exist.</summary>
-    private async Task<Refusal?> MissingHouse(Location? location, CancellationToken cancellation)
+    /// <summary>True if a newly named house does not exist.</summary>
+    private async Task<bool> IsHouseMissing(Location? location, CancellationToken cancellation)
     {
         if (location is not { Kind: LocationKind.House } || location == Journal.Durable.State.Facts?.Profile.Location)
         {
-            return null;
+            return false;
         }
 
         var surroundings = await CurrentSurroundings(cancellation);
-        return location.Centre is { } centre && surroundings.House(centre) is not null
-            ? null
-            : ActivityRefusals.NoSuchHouse;
+        return location.Centre is not { } centre || surroundings.House(centre) is null;
     }
 
     /// <summary>If this call is lost, the mailer's next round sends it.</summary>

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
@@ -14,10 +13,7 @@ internal sealed partial class ActivityGrain
         await EraseEarlier(
             command,
             await ChecksFor(command.By, [], cancellation),
-            activity =>
-                (activity.ForOrganisers(command.By) ?? CommandTextFields.RedactionReason.Check(reason)) is { } refusal
-                    ? refusal
-                    : Decision.AlreadySo,
+            it => it.Redact(command.By, reason),
             reason,
             cancellation
         );
@@ -38,7 +34,7 @@ internal sealed partial class ActivityGrain
             it => it.Revision,
             cancellation
         );
-        return await Shown(outcome, command.By, cancellation);
+        return await DispatchAndView(outcome, command.By, cancellation);
 
         async Task<ErasurePlan<ActivityEvent>> Plan(Activity before, ImmutableArray<ActivityEvent> events)
         {
@@ -58,15 +54,9 @@ internal sealed partial class ActivityGrain
             var extras = ErasedTexts.Of(Journal.Stream, replaced) with { Texts = newTexts };
 
             // Earlier releases erased descriptions and left them in the announcement, so that is always looked at.
-            return new(
-                replaced.IsEmpty && loose.IsEmpty && !await outbox.HasEarlierTexts(Id, before)
-                    ? Decision.AlreadySo
-                    : new ActivityRedacted(replaced, reason),
-                extras with
-                {
-                    Personal = [.. extras.Personal, .. loose.Keys.Select(DeleteUnlessQueued)],
-                }
-            );
+            var hasNothingToErase = replaced.IsEmpty && loose.IsEmpty && !await outbox.HasEarlierTexts(Id, before);
+            extras = extras with { Personal = [.. extras.Personal, .. loose.Keys.Select(DeleteUnlessQueued)] };
+            return new(hasNothingToErase ? Decision.AlreadySo : new ActivityRedacted(replaced, reason), extras);
         }
     }
 
@@ -97,8 +87,8 @@ internal sealed partial class ActivityGrain
         CancellationToken cancellation
     )
     {
-        HashSet<string> reasons = [],
-            messages = [];
+        HashSet<string> reasons = [];
+        HashSet<string> messages = [];
         await foreach (var (recorded, after) in Journal.History(cancellation))
         {
             if (EventJson<ActivityEvent>.Read(recorded.Type, recorded.Payload) is ActivityMessageSent sent)

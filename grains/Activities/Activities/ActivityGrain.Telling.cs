@@ -1,5 +1,4 @@
 using NetworkBackend.Callers;
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
@@ -21,7 +20,7 @@ internal sealed partial class ActivityGrain
         AppendExtras extras = new(
             [message],
             ParticipantMail.Tell(
-                With(RegistrationState.Registered, RegistrationState.Attended),
+                ParticipantsIn(RegistrationState.Registered, RegistrationState.Attended),
                 ParticipantMail.MessageWith(message.Hash),
                 Clock.Now()
             )
@@ -29,17 +28,14 @@ internal sealed partial class ActivityGrain
         var outcome = await RecordChecked(
             command,
             await ChecksFor(command.By, [], cancellation),
-            activity =>
-                activity
-                    .SendMessage(command.By, message.Body, message.Hash, Clock.Now())
-                    .Unless(CommandTextFields.Message.Check(text)),
+            it => it.SendMessage(command.By, message.Body, message.Hash, Clock.Now(), rawText: text),
             extras,
             cancellation
         );
-        return await Shown(outcome, command.By, cancellation);
+        return await DispatchAndView(outcome, command.By, cancellation);
     }
 
-    private IEnumerable<RegistrationId> With(params RegistrationState[] states) =>
+    private IEnumerable<RegistrationId> ParticipantsIn(params RegistrationState[] states) =>
         Journal
             .Durable.State.Seats.All.Values.Where(it => it.TakesPart && states.Contains(it.State))
             .Select(it => it.Id);

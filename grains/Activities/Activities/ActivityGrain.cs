@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
+using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
-using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
@@ -14,7 +14,11 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>Reentrant, so that registrations that arrive during a commit join the next one. Each decision is one synchronous step on immutable state.</summary>
+/// <summary>Holds an activity: its description, days, organisers, seats and waiting list.</summary>
+/// <remarks>
+/// Reentrant, so that registrations that arrive during a commit join the next one.
+/// Each decision is one synchronous step on immutable state.
+/// </remarks>
 [GrainType("activity"), Reentrant]
 internal sealed partial class ActivityGrain(
     IJournal<Activity, ActivityEvent> journal,
@@ -38,57 +42,24 @@ internal sealed partial class ActivityGrain(
         CancellationToken cancellation
     )
     {
-        if (await Missing(command.By, activity.Profile.Picture, activity.Profile.Offering, cancellation) is { } missing)
+        var profile = activity.Profile;
+        var references = await LoadReferences(command.By, profile.Picture, profile.Offering, cancellation);
+        if (Activity.CheckReferences(references) is { } refusal)
         {
-            return missing;
+            return refusal;
         }
 
-        activity = activity with
-        {
-            Profile = activity.Profile with
-            {
-                Picture = PictureOf(activity.Profile.Picture),
-                Questions = activity.Profile.QuestionsAfter(null),
-            },
-        };
-        var context = await ContextFor(
-            activity.Profile,
-            [.. activity.Organisers, activity.Owner],
-            activity.Programme,
+        profile = profile with { Picture = PictureOf(profile.Picture), Questions = profile.QuestionsAfter(null) };
+        activity = activity with { Profile = profile };
+        var (context, checks) = await LoadProposalContext(command.By, activity, cancellation);
+        var outcome = await Organise(
+            command,
+            checks,
+            it => it.Propose(command.By, activity, context, Clock.Now()),
             cancellation
         );
-        var members = await GrainFactory.MembersAmong([activity.Owner, .. activity.InviteMembers], cancellation);
-        context = context with
-        {
-            NotCentres = context.NotCentres.RemoveAll(it => it == activity.Owner && members.Contains(it)),
-        };
-        context = context with { IsOfMember = members.Contains(activity.Owner) };
-        var open = await GrainFactory.NetworkQueries.OpenTo(activity.Owner, cancellation);
-        var alt = await AltTextChange.Find(
-            GrainFactory,
-            command.By,
-            activity.Profile.Picture,
-            activity.PictureAlt,
-            cancellation
-        );
-        var noHouse = await MissingHouse(activity.Profile.Location, cancellation);
-        OrganisationId[] named =
-        [
-            activity.Owner,
-            .. activity.Organisers,
-            .. activity.Profile.Partners.Select(it => it.Id),
-        ];
-        var checks = await ChecksFor(command.By, named, cancellation) with { OpenNetworks = open };
-        var outcome = await Organise(command, checks, Decide, cancellation);
-        await alt.Announce(outcome.Succeeded);
+        await context.PictureAlt.Announce(outcome.Succeeded);
         return outcome;
-
-        Decision<ActivityEvent> Decide(Activity none)
-        {
-            var decision = none.Propose(command.By, activity, context, Clock.Now()).Unless(noHouse);
-            decision = none.Inviting(decision, activity.InviteMembers, members);
-            return alt.AddTo(decision, Clock.Now());
-        }
     }
 
     public async Task<Outcome<ActivityView>> Get(Caller by, CancellationToken cancellation)
@@ -110,23 +81,17 @@ internal sealed partial class ActivityGrain(
             return hidden;
         }
 
-        var reasons = activity.Shapes.IsEmpty
+        string[] hashes = [.. activity.Shapes.Select(it => it.ReasonHash).Distinct()];
+        var reasons = hashes is []
             ? ImmutableDictionary<string, StoredText>.Empty
-            : await store.ReadTexts(
-                Journal.Stream,
-                [.. activity.Shapes.Select(shape => shape.ReasonHash).Distinct()],
-                cancellation
-            );
-        return new ActivityAccount(
-            ActivityViews.Of(Id, activity, await Reason(activity, cancellation), by),
-            [
-                .. activity.Shapes.Select(shape => new PastShape(
-                    shape.To,
-                    shape.At,
-                    reasons.GetValueOrDefault(shape.ReasonHash)?.Body
-                )),
-            ]
-        );
+            : await store.ReadTexts(Journal.Stream, hashes, cancellation);
+        var view = ActivityViews.Of(Id, activity, await Reason(activity, cancellation), by);
+        var shapes = activity.Shapes.Select(shape => new PastShape(
+            shape.To,
+            shape.At,
+            reasons.GetValueOrDefault(shape.ReasonHash)?.Body
+        ));
+        return new ActivityAccount(view, [.. shapes]);
     }
 
     public Task<Outcome<ActivityView>> Accept(Command command, OrganisationId centre, CancellationToken cancellation) =>
@@ -163,10 +128,15 @@ internal sealed partial class ActivityGrain(
         OrganisationId organisation,
         bool agrees,
         CancellationToken cancellation
-    ) =>
-        (
-            await Organise(command, it => it.AnswerMention(command.By, organisation, agrees, Clock.Now()), cancellation)
-        ).Refusal;
+    )
+    {
+        var outcome = await Organise(
+            command,
+            it => it.AnswerMention(command.By, organisation, agrees, Clock.Now()),
+            cancellation
+        );
+        return outcome.Refusal;
+    }
 
     public Task<Outcome<ActivityView>> Confirm(Command command, long? basedOn, CancellationToken cancellation) =>
         Organise(command, it => it.Confirm(command.By, basedOn, Clock.Now()), cancellation);
@@ -234,42 +204,46 @@ internal sealed partial class ActivityGrain(
 
         var reason = WrittenText.Of("", written.Text.Trim());
         var checks = await ChecksFor(command.By, [], cancellation);
-        var noHouse = await MissingHouse(change.Location, cancellation);
-        var was = Journal.Durable.State;
+        var isHouseMissing = await IsHouseMissing(change.Location, cancellation);
+        var before = Journal.Durable.State;
         change = change with { Reason = reason.Body };
         if (isDryRun)
         {
-            var decision = checks.Apply(was, Decide(was), Clock.Now());
+            var decision = checks.Apply(before, Decide(before), Clock.Now());
             if (decision.Refusal is not null)
             {
                 return decision.Refusal;
             }
 
-            var preview = Outcome(was, was.With(decision.Events), reason.Body, command.By, isDryRun);
+            var preview = ShapeOutcomeOf(before, before.With(decision.Events), reason.Body, command.By, isDryRun);
             return preview with { Affected = await AffectedIn(decision.Events, cancellation) };
         }
 
-        var outcome = await RecordChecked(
-            command,
-            checks,
-            Decide,
-            AppendExtras.None with
-            {
-                Texts = [reason],
-            },
-            cancellation
-        );
+        var extras = AppendExtras.None with { Texts = [reason] };
+        var outcome = await RecordChecked(command, checks, Decide, extras, cancellation);
         await DispatchSoon(outcome, cancellation);
-        return outcome.Select(it =>
-            Outcome(outcome.Replayed ? it.State : was, it.State, reason.Body, command.By, false)
+        return outcome.Select(after =>
+            ShapeOutcomeOf(
+                outcome.Replayed ? after.State : before,
+                after.State,
+                reason.Body,
+                command.By,
+                isDryRun: false
+            )
         );
 
         Decision<ActivityEvent> Decide(Activity activity)
         {
-            was = activity;
-            return activity
-                .Reshape(command.By, basedOn, change, reason.Hash, Clock.Now(), checks.Surroundings)
-                .Unless(noHouse);
+            before = activity;
+            return activity.Reshape(
+                command.By,
+                basedOn,
+                change,
+                reason.Hash,
+                Clock.Now(),
+                checks.Surroundings,
+                isHouseMissing
+            );
         }
     }
 
@@ -281,14 +255,15 @@ internal sealed partial class ActivityGrain(
         Command command = new(Caller.System, $"{Id}:due@{Journal.Durable.Version}", "") { IsExpiry = true };
         var erased = RegistrantErasure.Of(Journal.Durable.State.Due(now));
         var messages = erased.IsOfAll ? await DeleteMessages(cancellation) : [];
+        AppendExtras extras = new(Texts: [], [.. erased.Statements(Id), .. messages], RememberNothing: true);
+        await Record(command, Decide, extras, cancellation);
 
         // A change since the check can have moved a deadline. Then the next call handles it.
-        await Record(
-            command,
-            it => it.Due(now) is var due && RegistrantErasure.Of(due).IsSameAs(erased) ? due : Decision.AlreadySo,
-            new(Texts: [], [.. erased.Statements(Id), .. messages], RememberNothing: true),
-            cancellation
-        );
+        Decision<ActivityEvent> Decide(Activity activity)
+        {
+            var due = activity.Due(now);
+            return RegistrantErasure.Of(due).IsSameAs(erased) ? due : Decision.AlreadySo;
+        }
     }
 
     /// <summary>Also releases the seats of people who were erased since the last call: their erasure sets a deadline of the activity.</summary>
@@ -322,35 +297,28 @@ internal sealed partial class ActivityGrain(
     public Task<ImmutableArray<UpdateView>> Announcements(Caller by, CancellationToken cancellation) =>
         outbox.Announcements(Id, Journal.Durable.State, by, cancellation);
 
-    private ShapeOutcome Outcome(Activity before, Activity after, string reason, Caller by, bool isDryRun)
+    private ShapeOutcome ShapeOutcomeOf(Activity before, Activity after, string reason, Caller by, bool isDryRun)
     {
         var concerned = before
             .Seats.All.Values.Where(it => it.TakesPart)
-            .Select(it => (Was: it, Is: after.Seats.Find(it.Id)!))
+            .Select(it => (Before: it, After: after.Seats.Find(it.Id)!))
             .ToArray();
-        var changed = concerned
-            .Where(it =>
-                (it.Was.State, it.Was.Mode) != (it.Is.State, it.Is.Mode)
-                || (it.Is.ChooseUntil is not null && it.Is.ChooseUntil != it.Was.ChooseUntil)
-            )
-            .ToArray();
+        var changed = concerned.Where(it => HasChanged(it.Before, it.After)).ToArray();
         return new(
             ActivityViews.Of(Id, after, reason, by),
             concerned.Length - changed.Length,
-            changed.Count(it => it.Is.ChooseUntil is not null),
-            changed.Select(it => it.Is.ChooseUntil).Max(),
-            [
-                .. changed.Select(it => new ShapeConsequence(
-                    it.Is.Id,
-                    it.Was.State,
-                    it.Was.Mode,
-                    it.Is.State,
-                    it.Is.Mode,
-                    it.Is.ChooseUntil is not null
-                )),
-            ],
+            changed.Count(it => it.After.ChooseUntil is not null),
+            changed.Select(it => it.After.ChooseUntil).Max(),
+            [.. changed.Select(it => ConsequenceOf(it.Before, it.After))],
             isDryRun
         );
+
+        static bool HasChanged(Registration before, Registration after) =>
+            (before.State, before.Mode) != (after.State, after.Mode)
+            || (after.ChooseUntil is not null && after.ChooseUntil != before.ChooseUntil);
+
+        static ShapeConsequence ConsequenceOf(Registration before, Registration after) =>
+            new(after.Id, before.State, before.Mode, after.State, after.Mode, after.ChooseUntil is not null);
     }
 
     private async Task<Outcome<ActivityView>> Answer(
@@ -384,7 +352,7 @@ internal sealed partial class ActivityGrain(
     )
     {
         var outcome = await RecordChecked(command, checks, decide, AppendExtras.None, cancellation);
-        return await Shown(outcome, command.By, cancellation);
+        return await DispatchAndView(outcome, command.By, cancellation);
     }
 
     private Task<Outcome<Versioned<Activity>>> RecordChecked(
@@ -404,7 +372,7 @@ internal sealed partial class ActivityGrain(
         return new(by, closed, await OpenNetworks(by, cancellation), await CurrentSurroundings(cancellation));
     }
 
-    private async Task<Outcome<ActivityView>> Shown(
+    private async Task<Outcome<ActivityView>> DispatchAndView(
         Outcome<Versioned<Activity>> outcome,
         Caller by,
         CancellationToken cancellation
@@ -427,13 +395,13 @@ internal sealed partial class ActivityGrain(
     }
 
     /// <summary>The text of the reason for the last format or schedule change.</summary>
-    private async Task<string?> Reason(Activity of, CancellationToken cancellation)
+    private async Task<string?> Reason(Activity activity, CancellationToken cancellation)
     {
-        if (of.ReasonHash is { } hash && _reason?.Hash != hash)
+        if (activity.ReasonHash is { } hash && _reason?.Hash != hash)
         {
             _reason = (await store.ReadTexts(Journal.Stream, [hash], cancellation)).GetValueOrDefault(hash);
         }
 
-        return of.ReasonHash is null ? null : _reason?.Body;
+        return activity.ReasonHash is null ? null : _reason?.Body;
     }
 }

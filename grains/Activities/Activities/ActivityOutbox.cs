@@ -51,9 +51,9 @@ internal sealed partial class ActivityOutbox(
     ) => _dispatcher.DispatchAll(journal, Deliver(id, journal), e => DeliveryFailed(e, id), cancellation);
 
     /// <summary>True if an announcement of the activity has texts that it no longer shows.</summary>
-    public async Task<bool> HasEarlierTexts(ActivityId id, Activity of)
+    public async Task<bool> HasEarlierTexts(ActivityId id, Activity activity)
     {
-        foreach (var update in ActivityAnnouncement.IdsFor(id, of))
+        foreach (var update in ActivityAnnouncement.IdsFor(id, activity))
         {
             var versions = await grains.VersionQueries.OfDraft(
                 Caller.System,

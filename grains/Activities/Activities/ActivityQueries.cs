@@ -155,9 +155,8 @@ internal sealed class ActivityListQuery
         Statement = where.Of(
             $"""
             SELECT {Columns}
-            FROM (SELECT {distinct}l.dated, l.activity FROM activity_label l WHERE {where} ORDER BY l.dated {order}, l.activity {order} LIMIT {where.Value(
-                (long)limit
-            )}) p
+            FROM (SELECT {distinct}l.dated, l.activity FROM activity_label l WHERE {where}
+              ORDER BY l.dated {order}, l.activity {order} LIMIT {where.Value((long)limit)}) p
             JOIN activity_row a ON a.id = p.activity
             {WithReason}
             ORDER BY p.dated {order}, p.activity {order}

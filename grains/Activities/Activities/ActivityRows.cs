@@ -41,17 +41,19 @@ internal static class ActivityRows
         return notices
             .Where(it => it.Type is not null)
             .GroupBy(it => it.Id)
-            .Select(it =>
-                Statement.Of(
-                    $"""
-                    INSERT INTO registration_notice (activity, registration, seq, type, at, concealed, difference)
-                    VALUES ({happened.Id}, {it.Key.Value}, {EventPosition.OfThisEvent}, {it.Last().Type}, {happened.At}, {happened.After.Seats.Find(
-                        it.Key
-                    )!.IsConcealed},
-                      {difference})
-                    """
-                )
+            .Select(it => Insert(it.Key, it.Last().Type));
+
+        Statement Insert(RegistrationId id, string? type)
+        {
+            var isConcealed = happened.After.Seats.Find(id)!.IsConcealed;
+            return Statement.Of(
+                $"""
+                INSERT INTO registration_notice (activity, registration, seq, type, at, concealed, difference)
+                VALUES ({happened.Id}, {id.Value}, {EventPosition.OfThisEvent}, {type}, {happened.At}, {isConcealed},
+                  {difference})
+                """
             );
+        }
     }
 
     /// <summary>The sort key of lists: the start time, or the start of the period.</summary>
@@ -81,49 +83,51 @@ internal static class ActivityRows
         var pools = JournalJson.Write(PoolViews.Of(after));
         var ends = after.Times.Ends
             ?? (Period.TryParse(after.Times.Period, out var period) ? period.Ends : Dated(after.Times));
-        return applied.Change is Registered or SeatsChanged
-            ? Statement.Of(
+        if (applied.Change is Registered or SeatsChanged)
+        {
+            return Statement.Of(
                 $"UPDATE activity_row SET state = {after.State.Word()}, pools = {pools} WHERE id = {applied.Id}"
-            )
-            : Statement.Of(
-                $"""
-                INSERT INTO activity_row (id, revision, state, owner, facts, format, rules, others, pools, dated, created, changed, sequence, reason_hash, ends, history)
-                VALUES ({applied.Id}, {after.Revision}, {after.State.Word()}, {after.Owner.Value}, {JournalJson.Write(
-                    after.Facts
-                )}, {after.Format.Word()},
-                  {JournalJson.Write(after.Rules)}, {JournalJson.Write(after.Others)}, {pools}, {Dated(
-                    after.Times
-                )}, {after.Created}, {after.Changed}, {after.Sequence}, {after.ReasonHash},
-                  {ends}, {(after.History is null ? null : JournalJson.Write(after.History))})
-                ON CONFLICT (id) DO UPDATE SET revision = excluded.revision, state = excluded.state, facts = excluded.facts, format = excluded.format, rules = excluded.rules,
-                  others = excluded.others, pools = excluded.pools, dated = excluded.dated, changed = excluded.changed, sequence = excluded.sequence, reason_hash = excluded.reason_hash,
-                  ends = excluded.ends, history = excluded.history
-                """
             );
+        }
+
+        return Statement.Of(
+            $"""
+            INSERT INTO activity_row (id, revision, state, owner, facts, format, rules, others, pools, dated, created, changed, sequence, reason_hash, ends, history)
+            VALUES ({applied.Id}, {after.Revision}, {after.State.Word()}, {after.Owner.Value},
+              {JournalJson.Write(after.Facts)}, {after.Format.Word()},
+              {JournalJson.Write(after.Rules)}, {JournalJson.Write(after.Others)}, {pools}, {Dated(after.Times)},
+              {after.Created}, {after.Changed}, {after.Sequence}, {after.ReasonHash},
+              {ends}, {(after.History is null ? null : JournalJson.Write(after.History))})
+            ON CONFLICT (id) DO UPDATE SET revision = excluded.revision, state = excluded.state, facts = excluded.facts, format = excluded.format, rules = excluded.rules,
+              others = excluded.others, pools = excluded.pools, dated = excluded.dated, changed = excluded.changed, sequence = excluded.sequence, reason_hash = excluded.reason_hash,
+              ends = excluded.ends, history = excluded.history
+            """
+        );
     }
 
     private static IEnumerable<Statement> Labels(AppliedEvent<Activity, ActivityEvent> applied)
     {
-        var was = LabelsOf(applied.Before);
-        var now = LabelsOf(applied.After);
-        return was.SetEquals(now)
-            ? []
-            :
-            [
-                Statement.Of($"DELETE FROM activity_label WHERE activity = {applied.Id}"),
-                .. now.Order()
-                    .Select(label =>
-                        Statement.Of(
-                            $"INSERT INTO activity_label (kind, value, dated, activity) VALUES ({label.Kind}, {label.Value}, {label.Dated}, {applied.Id})"
-                        )
-                    ),
-            ];
+        var before = LabelsOf(applied.Before);
+        var after = LabelsOf(applied.After);
+        if (before.SetEquals(after))
+        {
+            return [];
+        }
+
+        var inserts = after
+            .Order()
+            .Select(label =>
+                Statement.Of(
+                    $"INSERT INTO activity_label (kind, value, dated, activity) VALUES ({label.Kind}, {label.Value}, {label.Dated}, {applied.Id})"
+                )
+            );
+        return [Statement.Of($"DELETE FROM activity_label WHERE activity = {applied.Id}"), .. inserts];
     }
 
     /// <summary>The labels to filter by: as the public sees the activity, and prefixed with <c>any</c> for callers who see more.</summary>
-    private static HashSet<(string Kind, string Value, DateTimeOffset Dated)> LabelsOf(Activity of)
+    private static HashSet<(string Kind, string Value, DateTimeOffset Dated)> LabelsOf(Activity activity)
     {
-        if (of.Phase == ActivityPhase.Unknown)
+        if (activity.Phase == ActivityPhase.Unknown)
         {
             return [];
         }
@@ -131,29 +135,32 @@ internal static class ActivityRows
         (string Kind, string Value)[] labels =
         [
             ("all", ""),
-            ("kind", of.Facts!.Profile.Kind.Word()),
-            ("state", of.State.Word()),
-            .. of.Facts.Profile.Network is { } network ? new[] { ("network", network.Value) } : [],
-            .. of.Facts.Profile.Topics.Select(it => (Criterion.Topic, it)),
-            .. (of.Facts.Profile.Tags ?? []).Select(it => (Criterion.Tag, SuggestedTag.KeyOf(it))),
-            .. of.Facts.Profile.Series is { } series ? new[] { ("series", series) } : [],
-            .. of.Facts.Profile.Offering is { } offering ? new[] { ("offering", offering.Value) } : [],
+            ("kind", activity.Facts!.Profile.Kind.Word()),
+            ("state", activity.State.Word()),
+            .. activity.Facts.Profile.Network is { } network ? new[] { ("network", network.Value) } : [],
+            .. activity.Facts.Profile.Topics.Select(it => (Criterion.Topic, it)),
+            .. (activity.Facts.Profile.Tags ?? []).Select(it => (Criterion.Tag, SuggestedTag.KeyOf(it))),
+            .. activity.Facts.Profile.Series is { } series ? new[] { ("series", series) } : [],
+            .. activity.Facts.Profile.Offering is { } offering ? new[] { ("offering", offering.Value) } : [],
         ];
-        var dated = Dated(of.Times);
+        var dated = Dated(activity.Times);
+        IEnumerable<(string Kind, string Value)> publicLabels = activity switch
+        {
+            { IsListed: true } => labels.Concat(activity.Centres.Select(it => ("centre", it.Value))),
+            { IsPublic: true } => activity.Organisers.Select(it => ("unlisted", it.Value)),
+            _ => [],
+        };
         return
         [
-            .. of.IsListed
-                ? labels
-                    .Concat(of.Centres.Select(it => (Kind: "centre", it.Value)))
-                    .Select(it => (it.Kind, it.Value, dated))
-            : of.IsPublic ? of.Organisers.Select(it => ("unlisted", it.Value, dated))
-            : [],
+            .. publicLabels.Select(it => (it.Kind, it.Value, dated)),
             .. labels
-                .Concat(of.Parties.Select(it => (Kind: "party", it.Value)))
+                .Concat(activity.Parties.Select(it => (Kind: "party", it.Value)))
                 .Select(it => ($"any.{it.Kind}", it.Value, dated)),
-            .. of.Facts.Profile.Location?.Centre is { } house ? new[] { (HouseLabel, house.Value, dated) } : [],
-            .. of.IsListed ? of.MemberConsents.Members.Select(it => (Criterion.Member, it.Value, dated)) : [],
-            .. of.Unaware.Intersect(of.NamedOrganisers).Select(it => (UnawareLabel, it.Value, dated)),
+            .. activity.Facts.Profile.Location?.Centre is { } house ? new[] { (HouseLabel, house.Value, dated) } : [],
+            .. activity.IsListed
+                ? activity.MemberConsents.Members.Select(it => (Criterion.Member, it.Value, dated))
+                : [],
+            .. activity.Unaware.Intersect(activity.NamedOrganisers).Select(it => (UnawareLabel, it.Value, dated)),
         ];
     }
 
@@ -184,13 +191,14 @@ internal static class ActivityRows
         }
     }
 
-    private static IEnumerable<Statement> Members(AppliedEvent<Activity, ActivityEvent> happened) =>
-        happened.Before.MemberConsents.SequenceEqual(happened.After.MemberConsents)
-            ? []
-            :
-            [
-                Statement.Of(
-                    $"UPDATE activity_row SET members = {JournalJson.Write(happened.After.MemberConsents)} WHERE id = {happened.Id}"
-                ),
-            ];
+    private static IEnumerable<Statement> Members(AppliedEvent<Activity, ActivityEvent> happened)
+    {
+        if (happened.Before.MemberConsents.SequenceEqual(happened.After.MemberConsents))
+        {
+            return [];
+        }
+
+        var members = JournalJson.Write(happened.After.MemberConsents);
+        return [Statement.Of($"UPDATE activity_row SET members = {members} WHERE id = {happened.Id}")];
+    }
 }

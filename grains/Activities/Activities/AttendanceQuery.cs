@@ -35,9 +35,8 @@ internal sealed class AttendanceQuery
             SELECT e.centre AS centre, c.profile AS profile, e.year AS year, e.kind AS kind, e.activities AS activities, e.joint AS joint,
               e.taken_physical AS taken_physical, e.taken_digital AS taken_digital, e.attended_physical AS attended_physical, e.attended_digital AS attended_digital
             FROM (
-              SELECT centre, year, kind, COUNT(*) AS activities, {Sum("joint")}, {Sum("taken_physical")}, {Sum(
-                "taken_digital"
-            )}, {Sum("attended_physical")}, {Sum("attended_digital")}
+              SELECT centre, year, kind, COUNT(*) AS activities, {Sum("joint")}, {Sum("taken_physical")},
+                {Sum("taken_digital")}, {Sum("attended_physical")}, {Sum("attended_digital")}
               FROM attendance WHERE {where} GROUP BY centre, year, kind) e
             LEFT JOIN centre_row c ON c.id = e.centre
             ORDER BY e.centre, e.year, e.kind

@@ -15,28 +15,32 @@ internal static class AttendanceRows
     public static IEnumerable<Statement> Of(AppliedEvent<Activity, ActivityEvent> applied)
     {
         OrganisationId[] organisers = applied.After.Phase >= ActivityPhase.Held ? [.. applied.After.Centres] : [];
-        var had = applied.Before.Phase >= ActivityPhase.Held ? applied.Before.Centres : [];
-        return !organisers.SequenceEqual(had)
-                ?
-                [
-                    Statement.Of($"DELETE FROM attendance WHERE activity = {applied.Id}"),
-                    .. organisers.Select(centre => Row(applied.Id, applied.After, centre, organisers.Length > 1)),
-                ]
-            : organisers.Length > 0 && Counts.Of(applied.After) is var counts && counts != Counts.Of(applied.Before)
-                ? [Update(applied.Id, counts)]
-            : [];
+        var earlierOrganisers = applied.Before.Phase >= ActivityPhase.Held ? applied.Before.Centres : [];
+        if (!organisers.SequenceEqual(earlierOrganisers))
+        {
+            var rows = organisers.Select(centre => Row(applied.Id, applied.After, centre, organisers.Length > 1));
+            return [Statement.Of($"DELETE FROM attendance WHERE activity = {applied.Id}"), .. rows];
+        }
+
+        if (organisers.Length == 0)
+        {
+            return [];
+        }
+
+        var counts = Counts.Of(applied.After);
+        return counts == Counts.Of(applied.Before) ? [] : [Update(applied.Id, counts)];
     }
 
-    private static Statement Row(string id, Activity of, OrganisationId centre, bool isJoint)
+    private static Statement Row(string id, Activity activity, OrganisationId centre, bool isJoint)
     {
-        var dated = ActivityRows.Dated(of.Times);
-        var counts = Counts.Of(of);
+        var dated = ActivityRows.Dated(activity.Times);
+        long year = Oslo.DayOf(dated).Year;
+        var joint = isJoint ? 1L : 0L;
+        var counts = Counts.Of(activity);
         return Statement.Of(
             $"""
             INSERT INTO attendance (centre, year, kind, activity, dated, joint, taken_physical, taken_digital, attended_physical, attended_digital)
-            VALUES ({centre.Value}, {(long)Oslo.DayOf(dated).Year}, {of.Facts!.Profile.Kind.Word()}, {id}, {dated}, {(
-                isJoint ? 1L : 0L
-            )},
+            VALUES ({centre.Value}, {year}, {activity.Facts!.Profile.Kind.Word()}, {id}, {dated}, {joint},
               {counts.TakenPhysical}, {counts.TakenDigital}, {counts.AttendedPhysical}, {counts.AttendedDigital})
             """
         );
@@ -58,9 +62,9 @@ internal static class AttendanceRows
     )
     {
         /// <summary>The figures are public, so they must agree with the activity's public numbers.</summary>
-        public static Counts Of(Activity of)
+        public static Counts Of(Activity activity)
         {
-            var pools = PoolViews.Of(of).ToDictionary(it => it.Mode);
+            var pools = PoolViews.Of(activity).ToDictionary(it => it.Mode);
             var physical = pools.GetValueOrDefault(AttendanceMode.Physical);
             var digital = pools.GetValueOrDefault(AttendanceMode.Digital);
             return new(physical?.Taken ?? 0, digital?.Taken ?? 0, physical?.Attended ?? 0, digital?.Attended ?? 0);

@@ -50,9 +50,8 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
         readModel.Query(
             $"""
             SELECT f.registration AS registration, f.kind AS kind FROM follow_up f JOIN registrant r ON r.registration = f.registration
-            WHERE f.activity = {activity.Value} AND (f.kind <> {FollowUpKind.Change.Word()} OR r.email IS NULL OR {(
-                hasMail ? 1L : 0L
-            )} = 0)
+            WHERE f.activity = {activity.Value}
+              AND (f.kind <> {FollowUpKind.Change.Word()} OR r.email IS NULL OR {(hasMail ? 1L : 0L)} = 0)
             """,
             row => new ParticipantFollowUp(new(row.Text("registration")), row.Value<FollowUpKind>("kind")),
             cancellation

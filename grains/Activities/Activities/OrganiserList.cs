@@ -100,12 +100,15 @@ internal sealed record OrganiserList(
     )
     {
         ImmutableArray<OrganisationId> added = [.. invited.Except(InvitedMembers.Parties)];
-        return added.Except(members).Any() ? MemberRefusals.NotInvitable
-            : added.Contains(Owner) ? ActivityRefusals.OwnerInvited
-            : added.Intersect(Commissioners).Any() ? ActivityRefusals.CommissionerSeesNoNames
-            : added.IsEmpty ? Decision.AlreadySo
-            : Phase >= ActivityPhase.Held ? ActivityRefusals.IsOver
-            : new MembersInvited(added);
+        return added switch
+        {
+            [] => Decision.AlreadySo,
+            _ when added.Except(members).Any() => MemberRefusals.NotInvitable,
+            _ when added.Contains(Owner) => ActivityRefusals.OwnerInvited,
+            _ when added.Intersect(Commissioners).Any() => ActivityRefusals.CommissionerSeesNoNames,
+            _ when Phase >= ActivityPhase.Held => ActivityRefusals.IsOver,
+            _ => new MembersInvited(added),
+        };
     }
 
     /// <summary>A member that is no longer among the partners no longer co-organises.</summary>

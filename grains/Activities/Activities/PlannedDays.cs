@@ -24,10 +24,14 @@ internal static class PlannedDays
         }
 
         ImmutableArray<DateOnly> planned = [.. programme.Select(it => Of(it.Starts, starts)).Distinct().Order()];
+        if (planned.Length > 1)
+        {
+            return planned;
+        }
+
         var first = Oslo.DayOf(starts);
-        return planned.Length > 1 ? planned
-            : Of(ends, starts) == first ? []
-            : [.. Enumerable.Range(0, Of(ends, starts).DayNumber - first.DayNumber + 1).Select(first.AddDays)];
+        var dayCount = Of(ends, starts).DayNumber - first.DayNumber + 1;
+        return dayCount == 1 ? [] : [.. Enumerable.Range(0, dayCount).Select(first.AddDays)];
     }
 
     /// <summary>The day to which a time belongs, of an activity that began at another.</summary>

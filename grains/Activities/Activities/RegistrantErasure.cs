@@ -34,12 +34,17 @@ internal sealed record RegistrantErasure(
         IsOfAll == other.IsOfAll && Registrants.SequenceEqual(other.Registrants) && Notes.SequenceEqual(other.Notes);
 
     /// <summary>The statements, for the transaction of the decision.</summary>
-    public ImmutableArray<Statement> Statements(ActivityId activity) =>
-        IsOfAll
-            ? Activities.Registrants.Forget(activity)
-            :
-            [
-                .. Registrants.Chunk(AtOnce).SelectMany(it => Activities.Registrants.Forget(it)),
-                .. Notes.Chunk(AtOnce).Select(Activities.Registrants.ForgetNotes),
-            ];
+    public ImmutableArray<Statement> Statements(ActivityId activity)
+    {
+        if (IsOfAll)
+        {
+            return Activities.Registrants.Forget(activity);
+        }
+
+        return
+        [
+            .. Registrants.Chunk(AtOnce).SelectMany(it => Activities.Registrants.Forget(it)),
+            .. Notes.Chunk(AtOnce).Select(Activities.Registrants.ForgetNotes),
+        ];
+    }
 }

@@ -50,12 +50,14 @@ internal sealed record RegistrantKeys(IReadOnlySet<KeyId> Keys, DateTimeOffset? 
         IReadModel readModel,
         PersonId person,
         CancellationToken cancellation
-    ) =>
-        (
-            await readModel.Query(
-                $"SELECT MAX(at) AS at FROM journal WHERE stream = {$"person/p:{person}"} AND type = 'person.identity_linked'",
-                row => row.TimeOrNull("at"),
-                cancellation
-            )
-        ).SingleOrDefault();
+    )
+    {
+        var stream = $"person/p:{person}";
+        var times = await readModel.Query(
+            $"SELECT MAX(at) AS at FROM journal WHERE stream = {stream} AND type = 'person.identity_linked'",
+            row => row.TimeOrNull("at"),
+            cancellation
+        );
+        return times.SingleOrDefault();
+    }
 }

@@ -4,7 +4,6 @@ using System.Text;
 using NetworkBackend.Activities.Access;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Callers;
-using NetworkBackend.Keys;
 using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.Shared.Calendars;
@@ -18,48 +17,6 @@ internal interface IRegistrationsKey
     /// <summary>At least 256 bits. The same on every silo, and after every restart.</summary>
     byte[] OfRegistrations { get; }
 }
-
-/// <summary>The person behind a registration.</summary>
-internal sealed record Registrant(RegistrationId Registration, PersonId Person, OrganisationId? Organisation)
-{
-    /// <summary>Name and contact details, for registrations entered by organisers.</summary>
-    public RegistrantDetails? Details { get; init; }
-
-    /// <summary>The credential that registered the person; null if somebody else or a private link did.</summary>
-    public KeyId? MadeWith { get; init; }
-
-    /// <summary>The language in which they signed up on the site; null for everybody else.</summary>
-    public string? Language { get; init; }
-
-    public StoredLinks Links { get; init; } = StoredLinks.None;
-
-    /// <summary>True for a person without an API key. Their <see cref="Person"/> id exists only for this registration.</summary>
-    public bool IsEntered { get; init; }
-
-    /// <summary>What an organisation last sent about the person; null if none did, or before release 0.4.0.</summary>
-    public SentParticipant? Sent { get; init; }
-
-    /// <summary>True if they signed up on the site, and an organiser's list has added to that.</summary>
-    public bool IsMerged { get; init; }
-
-    /// <summary>The private link that the caller has; null for none that works.</summary>
-    public LinkKind? LinkOf(Caller by) =>
-        by switch
-        {
-            not { Key: null, Person: not null } => null,
-            _ when by.Person == Links.Seat.Person => LinkKind.Seat,
-            _ when by.Person == Links.Own.Person => LinkKind.Own,
-
-            // Whoever signs up on the site has the person id of their first link.
-            _ when by.Person == Person && (!IsEntered || Links.Own.Salt.Length == 0) => LinkKind.Own,
-            _ => null,
-        };
-}
-
-/// <summary>A participant who cancelled and whose details are erased.</summary>
-/// <param name="Registration">The cancelled registration.</param>
-/// <param name="Name">A digest of the name; null for registrations of releases before 0.4.0.</param>
-internal sealed record LeftParticipant(RegistrationId Registration, string? Name);
 
 /// <summary>
 /// Links registrations to persons, in a table outside the journal that can be erased. The journal holds only the registration's id, which is derived from a
@@ -83,7 +40,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     public PrivateLinks Links => field ??= new(Digest);
 
     /// <summary>The anonymous form of a command. Only this table links the registration to the caller.</summary>
-    public Command Nobodys(Command command) =>
+    public Command Anonymised(Command command) =>
         new(Caller.Public, Digest($"command\n{command.Id}"), command.Fingerprint);
 
     /// <summary>The registration's id, derived from the command, so that a repeated request returns the same registration.</summary>
@@ -109,17 +66,16 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     public SentParticipant Sent(NewRegistration registration) => SentParticipant.Of(registration, Digest);
 
     /// <summary>What the own link shows. Anybody can have signed up in the person's name, so it leaves out what an organiser's list has added.</summary>
-    public Registrant ForOwnLink(Registrant who) =>
-        who is { IsMerged: true, Sent: { } sent, Details: { } details }
-            ? who with
-            {
-                Details = sent.Without(
-                    details,
-                    Sent(new(default, 1, ShareOf: null, Organisation: null, Person: null, details))
-                ),
-                Organisation = null,
-            }
-            : who;
+    public Registrant ForOwnLink(Registrant who)
+    {
+        if (who is not { IsMerged: true, Sent: { } sent, Details: { } details })
+        {
+            return who;
+        }
+
+        var digests = Sent(new(Mode: default, Party: 1, ShareOf: null, Organisation: null, Person: null, details));
+        return who with { Details = sent.Without(details, digests), Organisation = null };
+    }
 
     /// <summary>A digest of the name.</summary>
     public string NameOf(string name) => SentParticipant.NameOf(name, Digest);
@@ -152,27 +108,20 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         );
 
     /// <summary>The participants of whom <see cref="IsNamed"/> is true.</summary>
-    public async Task<IEnumerable<Registrant>> Named(
-        ActivityId activity,
-        string name,
-        CancellationToken cancellation
-    ) =>
-        (
-            await readModel.Query(
-                new Statement(
-                    $"""
-                    SELECT {Columns} FROM registrant WHERE name_digest IN (@p0, @p1) AND activity || '' = @p0
-                    UNION SELECT {Columns} FROM registrant WHERE {SentParticipant.NameIn(
-                        "sent"
-                    )} = @p2 AND activity || '' = @p0 AND name IS NOT NULL
-                    ORDER BY registration
-                    """,
-                    [activity.Value, RegistrantDigests.OfName(name), NameOf(name)]
-                ),
-                View,
-                cancellation
-            )
-        ).Where(it => IsNamed(it, name));
+    public async Task<IEnumerable<Registrant>> Named(ActivityId activity, string name, CancellationToken cancellation)
+    {
+        var sentName = SentParticipant.NameIn("sent");
+        Statement query = new(
+            $"""
+            SELECT {Columns} FROM registrant WHERE name_digest IN (@p0, @p1) AND activity || '' = @p0
+            UNION SELECT {Columns} FROM registrant WHERE {sentName} = @p2 AND activity || '' = @p0 AND name IS NOT NULL
+            ORDER BY registration
+            """,
+            [activity.Value, RegistrantDigests.OfName(name), NameOf(name)]
+        );
+        var candidates = await readModel.Query(query, View, cancellation);
+        return candidates.Where(it => IsNamed(it, name));
+    }
 
     /// <summary>True if the caller's organisation registered the person with an external id.</summary>
     public bool IsBy(Caller by, Registrant who) => who.Details?.ExternalId is { } id && who.Person == External(by, id);
@@ -215,15 +164,16 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         ActivityId activity,
         Caller by,
         CancellationToken cancellation
-    ) =>
-        by.Person is not { } person
-            ? []
-            :
-            [
-                .. (await MadeWith(readModel, by, person, cancellation))
-                    .Where(it => it.Activity == activity)
-                    .Select(it => it.Registration),
-            ];
+    )
+    {
+        if (by.Person is not { } person)
+        {
+            return [];
+        }
+
+        var registrations = await MadeWith(readModel, by, person, cancellation);
+        return [.. registrations.Where(it => it.Activity == activity).Select(it => it.Registration)];
+    }
 
     /// <summary>Those of the registrations that the caller's key made.</summary>
     public Task<ImmutableArray<RegistrationId>> EnteredBy(
@@ -234,17 +184,15 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     ) => EnteredByKey.Among(among, readModel, by, activityStream, cancellation);
 
     /// <summary>The registrant whose seat link a command made; null if it made none, or that link was replaced since.</summary>
-    public async Task<Registrant?> LinkedBy(ActivityId activity, Command command, CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                new Statement(
-                    $"SELECT {Columns} FROM registrant WHERE activity = @p0 AND seat_salt = @p1",
-                    [activity.Value, Links.SaltOf(command)]
-                ),
-                View,
-                cancellation
-            )
-        ).FirstOrDefault();
+    public async Task<Registrant?> LinkedBy(ActivityId activity, Command command, CancellationToken cancellation)
+    {
+        Statement query = new(
+            $"SELECT {Columns} FROM registrant WHERE activity = @p0 AND seat_salt = @p1",
+            [activity.Value, Links.SaltOf(command)]
+        );
+        var found = await readModel.Query(query, View, cancellation);
+        return found.FirstOrDefault();
+    }
 
     /// <summary>A person's registrations for an activity, whoever made them and however.</summary>
     public Task<ImmutableArray<RegistrationId>> Of(
@@ -259,32 +207,29 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         );
 
     /// <summary>The registrant; null if unknown or erased.</summary>
-    public async Task<Registrant?> Of(RegistrationId registration, CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                Statements.In($"SELECT {Columns} FROM registrant WHERE registration IN", [registration.Value]),
-                View,
-                cancellation
-            )
-        ).SingleOrDefault();
+    public async Task<Registrant?> Of(RegistrationId registration, CancellationToken cancellation)
+    {
+        var query = Statements.In($"SELECT {Columns} FROM registrant WHERE registration IN", [registration.Value]);
+        var found = await readModel.Query(query, View, cancellation);
+        return found.SingleOrDefault();
+    }
 
     /// <summary>The registrants of several registrations.</summary>
     public async Task<ImmutableDictionary<RegistrationId, Registrant>> Of(
         IReadOnlyCollection<RegistrationId> registrations,
         CancellationToken cancellation
-    ) =>
-        registrations.Count == 0
-            ? ImmutableDictionary<RegistrationId, Registrant>.Empty
-            : (
-                await readModel.Query(
-                    Statements.In(
-                        $"SELECT {Columns} FROM registrant WHERE registration IN",
-                        registrations.Select(it => it.Value)
-                    ),
-                    View,
-                    cancellation
-                )
-            ).ToImmutableDictionary(it => it.Registration);
+    )
+    {
+        if (registrations.Count == 0)
+        {
+            return ImmutableDictionary<RegistrationId, Registrant>.Empty;
+        }
+
+        var ids = registrations.Select(it => it.Value);
+        var query = Statements.In($"SELECT {Columns} FROM registrant WHERE registration IN", ids);
+        var found = await readModel.Query(query, View, cancellation);
+        return found.ToImmutableDictionary(it => it.Registration);
+    }
 
     /// <summary>The organisations of an activity's registrants.</summary>
     public Task<ImmutableArray<(RegistrationId Registration, OrganisationId? Organisation)>> Origins(
@@ -307,35 +252,35 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     )
     {
         var unnamed = known.Values.Where(it => !it.IsEntered).Select(it => it.Registration.Value).ToArray();
-        var names =
-            unnamed.Length == 0
-                ? []
-                : await readModel.Query(
-                    Statements.In(
-                        """
-                        SELECT r.registration AS registration, p.name AS name, p.email AS email FROM registrant r JOIN person p ON p.id = r.person
-                        WHERE p.name IS NOT NULL AND (r.made_with <> '' OR EXISTS (
-                          SELECT 1 FROM journal j WHERE j.stream = 'activity/a:' || r.activity AND j.type = 'activity.registered' AND j.role = 'none'
-                            AND j.payload LIKE '%"' || r.registration || '"%')) AND r.registration IN
-                        """,
-                        unnamed
-                    ),
-                    row =>
-                        (
-                            Id: new RegistrationId(row.Text("registration")),
-                            Details: new RegistrantDetails(
-                                row.Text("name"),
-                                row.TextOrNull("email"),
-                                Phone: null,
-                                Note: null,
-                                ExternalId: null
-                            )
-                        ),
-                    cancellation
-                );
-        return known.SetItems(
-            names.Select(it => KeyValuePair.Create(it.Id, known[it.Id] with { Details = it.Details }))
+        if (unnamed.Length == 0)
+        {
+            return known;
+        }
+
+        var query = Statements.In(
+            """
+            SELECT r.registration AS registration, p.name AS name, p.email AS email FROM registrant r JOIN person p ON p.id = r.person
+            WHERE p.name IS NOT NULL AND (r.made_with <> '' OR EXISTS (
+              SELECT 1 FROM journal j WHERE j.stream = 'activity/a:' || r.activity AND j.type = 'activity.registered' AND j.role = 'none'
+                AND j.payload LIKE '%"' || r.registration || '"%')) AND r.registration IN
+            """,
+            unnamed
         );
+        var named = await readModel.Query(query, WithName, cancellation);
+        return known.SetItems(named);
+
+        KeyValuePair<RegistrationId, Registrant> WithName(IRow row)
+        {
+            RegistrationId id = new(row.Text("registration"));
+            RegistrantDetails details = new(
+                row.Text("name"),
+                row.TextOrNull("email"),
+                Phone: null,
+                Note: null,
+                ExternalId: null
+            );
+            return new(id, known[id] with { Details = details });
+        }
     }
 
     /// <summary>All registrations of a person.</summary>
@@ -448,15 +393,11 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
             INSERT INTO registrant (registration, activity, person, organisation, name, email, phone, note, food, overnight, transport, external, made_with, sent,
               link, seat_link, name_digest, email_digest, phone_digest, language)
             SELECT {who.Registration.Value}, {activity.Value}, {who.Person.Value}, {who.Organisation?.Value}, {who.Details?.Name}, {who.Details?.Email}, {who.Details?.Phone},
-              {who.Details?.Note}, {who.Details?.Answers?.Food}, {Word(
-                who.Details?.Answers?.Overnight
-            )}, {who.Details?.Answers?.Transport}, {who.Details?.ExternalId},
-              {who.MadeWith?.Value
-                ?? ""}, {who.Sent?.ToString()}, {who.Links.Own.Person?.Value}, {who.Links.Seat.Person?.Value},
-              {RegistrantDigests.OfName(who.Details?.Name)}, {RegistrantDigests.OfEmail(
-                who.Details?.Email
-            )}, {RegistrantDigests.OfPhone(who.Details?.Phone)},
-              {who.Language}
+              {who.Details?.Note}, {who.Details?.Answers?.Food}, {Word(who.Details?.Answers?.Overnight)},
+              {who.Details?.Answers?.Transport}, {who.Details?.ExternalId}, {who.MadeWith?.Value ?? ""},
+              {who.Sent?.ToString()}, {who.Links.Own.Person?.Value}, {who.Links.Seat.Person?.Value},
+              {RegistrantDigests.OfName(who.Details?.Name)}, {RegistrantDigests.OfEmail(who.Details?.Email)},
+              {RegistrantDigests.OfPhone(who.Details?.Phone)}, {who.Language}
             WHERE (SELECT COUNT(*) FROM registrant WHERE person = {who.Person.Value} AND activity || '' = {activity.Value}) = {times}
             """,
             ActivityRefusals.ComingMeanwhile.Code
@@ -549,14 +490,15 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         ];
 
     /// <summary>True if a person was erased from the activity since the last <see cref="Released"/>.</summary>
-    public async Task<bool> HasErased(string activityStream, CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"SELECT at FROM due WHERE stream = {activityStream} AND at = {erased}",
-                row => row.Time("at"),
-                cancellation
-            )
-        ).Length > 0;
+    public async Task<bool> HasErased(string activityStream, CancellationToken cancellation)
+    {
+        var deadlines = await readModel.Query(
+            $"SELECT at FROM due WHERE stream = {activityStream} AND at = {erased}",
+            row => row.Time("at"),
+            cancellation
+        );
+        return !deadlines.IsEmpty;
+    }
 
     /// <summary>Restores the activity's own deadline after the seats of erased people are released.</summary>
     public static ImmutableArray<Statement> Released(string activityStream, DateTimeOffset? nextDue) =>
@@ -593,18 +535,13 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
                 Mailed: row.Bool("mails_seat_link") ? LinkKind.Seat : LinkKind.Own
             ),
             Sent = SentParticipant.Parse(row.TextOrNull("sent")),
-            Details = row.TextOrNull("name") is { } name
-                ? new(
-                    name,
-                    row.TextOrNull("email"),
-                    row.TextOrNull("phone"),
-                    row.TextOrNull("note"),
-                    row.TextOrNull("external")
-                )
-                {
-                    Answers = Answers(row),
-                }
-                : null,
+            Details = row.TextOrNull("name") is { } name ? Details(row, name) : null,
+        };
+
+    private static RegistrantDetails Details(IRow row, string name) =>
+        new(name, row.TextOrNull("email"), row.TextOrNull("phone"), row.TextOrNull("note"), row.TextOrNull("external"))
+        {
+            Answers = Answers(row),
         };
 
     private static SignUpAnswers? Answers(IRow row)

@@ -3,6 +3,7 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
+/// <summary>Passes an organisation's new name on to its activities, through the house watch.</summary>
 [GrainType("renaming")]
 internal sealed class RenamingGrain(IEventStore store) : Grain, IRenamingGrain
 {

@@ -297,10 +297,17 @@ internal sealed record Schedule(
     private static Outcome<ActivityFacts> WithEnd(ActivityFacts facts, DateTimeOffset? ends)
     {
         var times = facts.Times with { Ends = ends };
-        var refusal =
-            times.Starts is null || ends is null ? ActivityRefusals.NoTime
-            : ends <= times.Starts ? ActivityRefusals.EndsBefore
-            : ActivityDraft.Check(times, facts.Programme);
+        if (times.Starts is null || ends is null)
+        {
+            return ActivityRefusals.NoTime;
+        }
+
+        if (ends <= times.Starts)
+        {
+            return ActivityRefusals.EndsBefore;
+        }
+
+        var refusal = ActivityDraft.Check(times, facts.Programme);
         return refusal is null ? facts with { Times = times } : refusal;
     }
 

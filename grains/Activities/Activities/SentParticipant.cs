@@ -50,19 +50,24 @@ internal sealed record SentParticipant(
     }
 
     /// <summary>The same with what was sent before, where the organisation leaves out a field now.</summary>
-    public SentParticipant After(SentParticipant? before, NewRegistration now) =>
-        before is null
-            ? this
-            : this with
-            {
-                Email = now.Details!.Email is null ? before.Email : Email,
-                Phone = now.Details.Phone is null ? before.Phone : Phone,
-                Note = now.Details.Note is null ? before.Note : Note,
-                Organisation = now.Organisation is null ? before.Organisation : Organisation,
-                Food = now.Details.Answers?.Food is null ? before.Food : Food,
-                Overnight = now.Details.Answers?.Overnight is null ? before.Overnight : Overnight,
-                Transport = now.Details.Answers?.Transport is null ? before.Transport : Transport,
-            };
+    public SentParticipant After(SentParticipant? before, NewRegistration sent)
+    {
+        if (before is null)
+        {
+            return this;
+        }
+
+        return this with
+        {
+            Email = sent.Details!.Email is null ? before.Email : Email,
+            Phone = sent.Details.Phone is null ? before.Phone : Phone,
+            Note = sent.Details.Note is null ? before.Note : Note,
+            Organisation = sent.Organisation is null ? before.Organisation : Organisation,
+            Food = sent.Details.Answers?.Food is null ? before.Food : Food,
+            Overnight = sent.Details.Answers?.Overnight is null ? before.Overnight : Overnight,
+            Transport = sent.Details.Answers?.Transport is null ? before.Transport : Transport,
+        };
+    }
 
     /// <summary>True with the same e-mail address or telephone number.</summary>
     public bool IsReachedLike(SentParticipant other) =>
@@ -70,43 +75,43 @@ internal sealed record SentParticipant(
 
     /// <summary>Those of the current details that are still as they were sent.</summary>
     /// <param name="details">The current details.</param>
-    /// <param name="now">Their digests.</param>
-    public RegistrantDetails Unchanged(RegistrantDetails details, SentParticipant now) =>
+    /// <param name="current">Their digests.</param>
+    public RegistrantDetails Unchanged(RegistrantDetails details, SentParticipant current) =>
         new(
-            Name == now.Name ? details.Name : null,
-            Email == now.Email ? details.Email : null,
-            Phone == now.Phone ? details.Phone : null,
-            Note == now.Note ? details.Note : null,
+            Name == current.Name ? details.Name : null,
+            Email == current.Email ? details.Email : null,
+            Phone == current.Phone ? details.Phone : null,
+            Note == current.Note ? details.Note : null,
             details.ExternalId
         )
         {
             Answers = details.Answers is not { } answers
                 ? null
                 : new(
-                    Food == now.Food ? answers.Food : null,
-                    Overnight == now.Overnight ? answers.Overnight : null,
-                    Transport == now.Transport ? answers.Transport : null
+                    Food == current.Food ? answers.Food : null,
+                    Overnight == current.Overnight ? answers.Overnight : null,
+                    Transport == current.Transport ? answers.Transport : null
                 ),
         };
 
     /// <summary>The current details without what was sent. The name stays, and the address or number by which the person was recognised.</summary>
     /// <param name="details">The current details.</param>
-    /// <param name="now">Their digests.</param>
-    public RegistrantDetails Without(RegistrantDetails details, SentParticipant now) =>
+    /// <param name="current">Their digests.</param>
+    public RegistrantDetails Without(RegistrantDetails details, SentParticipant current) =>
         new(
             details.Name,
             details.Email,
-            Phone == now.Phone && details.Email is not null ? null : details.Phone,
-            Note == now.Note ? null : details.Note,
+            Phone == current.Phone && details.Email is not null ? null : details.Phone,
+            Note == current.Note ? null : details.Note,
             null
         )
         {
             Answers = details.Answers is not { } answers
                 ? null
                 : new(
-                    Food == now.Food ? null : answers.Food,
-                    Overnight == now.Overnight ? null : answers.Overnight,
-                    Transport == now.Transport ? null : answers.Transport
+                    Food == current.Food ? null : answers.Food,
+                    Overnight == current.Overnight ? null : answers.Overnight,
+                    Transport == current.Transport ? null : answers.Transport
                 ),
         };
 
@@ -119,25 +124,17 @@ internal sealed record SentParticipant(
         string.Create(CultureInfo.InvariantCulture, $"SUBSTR({column}, 1, {Digits})");
 
     /// <summary>Reads what <see cref="ToString"/> wrote; null for participants of releases before 0.4.0.</summary>
-    public static SentParticipant? Parse(string? text) =>
-        text?.Split(' ') switch
+    public static SentParticipant? Parse(string? text)
+    {
+        if (text?.Split(' ') is not { Length: Fields or Fields + 3 } parts)
         {
-            { Length: Fields } it => new(it[0], it[1], it[2], it[3], it[4], it[5], it[6], it[7]),
-            { Length: Fields + 3 } it => new(
-                it[0],
-                it[1],
-                it[2],
-                it[3],
-                it[4],
-                it[5],
-                it[6],
-                it[7],
-                it[8],
-                it[9],
-                it[10]
-            ),
-            _ => null,
-        };
+            return null;
+        }
+
+        SentParticipant sent = new(parts[0], parts[1], parts[2], parts[3], parts[4], parts[5], parts[6], parts[7]);
+        var hasAnswers = parts.Length > Fields;
+        return hasAnswers ? sent with { Food = parts[8], Overnight = parts[9], Transport = parts[10] } : sent;
+    }
 
     public override string ToString() =>
         string.Join(' ', Name, Email, Phone, Note, Organisation, Mode, Party, ShareOf, Food, Overnight, Transport);

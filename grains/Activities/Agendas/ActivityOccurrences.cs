@@ -40,7 +40,8 @@ internal sealed class PlacedActivity
                 it => ActivityPlace.Of(it.Format, it.Place, it.Location, Centres, houses).Shown
             );
         (Precision, Days) = ActivityOccurrences.DaysOf(view);
-        (Starts, Ends) = (Days.Min(it => it.Starts), Days.Max(it => it.Ends));
+        Starts = Days.Min(it => it.Starts);
+        Ends = Days.Max(it => it.Ends);
     }
 
     public ActivityView View { get; }
@@ -107,17 +108,18 @@ internal static class ActivityOccurrences
     /// <summary>One for each day of its programme if that has several, so that a course on eight Tuesdays does not fill seven weeks. Otherwise one.</summary>
     public static (TimePrecision Precision, ImmutableArray<ActivityDay> Days) DaysOf(ActivityView activity)
     {
-        if (activity is not { Starts: { } starts, Ends: { } ends })
+        if (activity is { Starts: { } starts, Ends: { } ends })
         {
-            return Period.TryParse(activity.Period, out var period)
-                ? (
-                    activity.Period!.Length >= "yyyy-MM-dd".Length ? TimePrecision.Days : TimePrecision.Rough,
-                    [new(period.First, period.Begins, period.Ends)]
-                )
-                : (TimePrecision.Rough, [new(Oslo.DayOf(activity.Dated), activity.Dated, activity.Dated)]);
+            return (TimePrecision.Exact, PlannedDays.Meetings(new(starts, ends, Period: null), activity.Programme));
         }
 
-        return (TimePrecision.Exact, PlannedDays.Meetings(new(starts, ends, Period: null), activity.Programme));
+        if (!Period.TryParse(activity.Period, out var period))
+        {
+            return (TimePrecision.Rough, [new(Oslo.DayOf(activity.Dated), activity.Dated, activity.Dated)]);
+        }
+
+        var precision = activity.Period!.Length >= "yyyy-MM-dd".Length ? TimePrecision.Days : TimePrecision.Rough;
+        return (precision, [new(period.First, period.Begins, period.Ends)]);
     }
 
     public static IEnumerable<Occurrence> Of(PlacedActivity activity, DateTimeOffset now) =>

@@ -92,9 +92,15 @@ internal sealed class AgendaQueries(
             return [];
         }
 
-        var offerings = (
-            await GrainFactory.OfferingQueries.DaysOf(by, centre, clock.GetUtcNow(), days: 0, limit: 0, cancellation)
-        ).Offerings;
+        var ofCentre = await GrainFactory.OfferingQueries.DaysOf(
+            by,
+            centre,
+            clock.GetUtcNow(),
+            days: 0,
+            limit: 0,
+            cancellation
+        );
+        var offerings = ofCentre.Offerings;
         var planned = await Planned(by, centre, cancellation);
         var sources = await copy.Current(cancellation);
         PlacedActivity[] activities = [.. planned.Select(sources.Placed).Where(it => it.Centres.Contains(centre))];

@@ -168,18 +168,21 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
             cancellation
         );
         var current = found.ToDictionary(it => it.Id);
-        return
-        [
-            .. occurrences.Select(occurrence =>
-                occurrence.Activity is { } activity && current.TryGetValue(activity.Id.Value, out var row)
-                    ? occurrence with
-                    {
-                        Activity = activity with { Pools = row.Pools, Reason = row.Reason },
-                        Reason = occurrence is { IsCancelled: true, Reason: not null } ? row.Reason : occurrence.Reason,
-                    }
-                    : occurrence
-            ),
-        ];
+        return [.. occurrences.Select(Refresh)];
+
+        Occurrence Refresh(Occurrence occurrence)
+        {
+            if (occurrence.Activity is not { } activity || !current.TryGetValue(activity.Id.Value, out var row))
+            {
+                return occurrence;
+            }
+
+            return occurrence with
+            {
+                Activity = activity with { Pools = row.Pools, Reason = row.Reason },
+                Reason = occurrence is { IsCancelled: true, Reason: not null } ? row.Reason : occurrence.Reason,
+            };
+        }
     }
 
     private static Statement Of(string query, string key, IReadOnlyCollection<string>? ids) =>

@@ -17,13 +17,14 @@ internal sealed class AgendaSelector(
     public async Task<SelectedAgenda> Of(AgendaSelection selection, CancellationToken cancellation)
     {
         var inFormerRegions = await selector.InFormerRegions(selection.Selection, cancellation);
-        HashSet<string>? withWords = selection.Selection.Words is not { } words
-            ? null
-            :
-            [
-                .. await new WordFilter(search, ThingKind.Offering, words).All(cancellation),
-                .. await new WordFilter(search, ThingKind.Activity, words).All(cancellation),
-            ];
+        HashSet<string>? withWords = null;
+        if (selection.Selection.Words is { } words)
+        {
+            var offerings = await new WordFilter(search, ThingKind.Offering, words).All(cancellation);
+            var activities = await new WordFilter(search, ThingKind.Activity, words).All(cancellation);
+            withWords = [.. offerings, .. activities];
+        }
+
         var sources = await copy.Current(cancellation);
         var dropped = selection.WithDropped ? await rows.WithDroppedDates(clock.Now(), sources, cancellation) : [];
         return new(sources, selection, clock.GetUtcNow(), withWords, inFormerRegions) { WithDroppedDates = dropped };

@@ -35,23 +35,24 @@ internal sealed class AgendaSources
             select ReferenceEquals(known?.View, view) && IsSame(HouseOf(view)) ? known : Placed(view),
         ];
         OfferingsOf = Offerings.ToLookup(it => it.View.Owner);
-        Activities =
-        [
-            .. from view in activities
-            let known = knownActivities?.GetValueOrDefault(view.Id)
-            let house = view.Profile.Location?.Centre ?? view.Owner
-            select ReferenceEquals(known?.View, view)
-            && view.Profile.Offering is null
-            && IsSame(house)
-            && known.Centres.All(IsSame)
-                ? known
-                : Placed(view),
-        ];
+        Activities = [.. activities.Select(ReuseOrPlace)];
         ActivitiesOf = Activities
             .SelectMany(it => it.Centres, (activity, centre) => (activity, centre))
             .ToLookup(it => it.centre, it => it.activity);
         StandIns = new(Activities);
         byId = new(() => Activities.ToDictionary(it => it.View.Id));
+
+        PlacedActivity ReuseOrPlace(ActivityView view)
+        {
+            var known = knownActivities?.GetValueOrDefault(view.Id);
+            if (!ReferenceEquals(known?.View, view) || view.Profile.Offering is not null)
+            {
+                return Placed(view);
+            }
+
+            var house = view.Profile.Location?.Centre ?? view.Owner;
+            return IsSame(house) && known.Centres.All(IsSame) ? known : Placed(view);
+        }
     }
 
     public HouseDirectory Directory { get; }

@@ -17,7 +17,7 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
         IDisposable
 {
     /// <summary>After more changes than these, everything is read again.</summary>
-    private const int MostChanges = 500;
+    private const int MaxChanges = 500;
 
     /// <summary>Erasures that are repeated after a restore are no public changes, and must still take effect.</summary>
     private static readonly TimeSpan longest = TimeSpan.FromMinutes(5);
@@ -88,14 +88,18 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
                 return null;
             }
 
-            var renewed =
-                known is null || changes is null
-                    ? await Load(cancellation)
-                    : new(
-                        await Changed(known.Sources, changes.ToLookup(it => it.Resource, it => it.Id), cancellation),
-                        changes[^1].Position,
-                        known.Loaded
-                    );
+            Copy renewed;
+            if (known is null || changes is null)
+            {
+                renewed = await Load(cancellation);
+            }
+            else
+            {
+                var changedIds = changes.ToLookup(it => it.Resource, it => it.Id);
+                var sources = await Changed(known.Sources, changedIds, cancellation);
+                renewed = new(sources, changes[^1].Position, known.Loaded);
+            }
+
             Volatile.Write(ref copy, renewed);
             return renewed;
         }
@@ -126,11 +130,11 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
     private async Task<IReadOnlyList<Entry>?> ChangesAfter(Copy known, CancellationToken cancellation)
     {
         var changes = await readModel.Query(
-            $"SELECT seq, resource, id FROM change WHERE seq > {known.Position} ORDER BY seq LIMIT {MostChanges + 1L}",
+            $"SELECT seq, resource, id FROM change WHERE seq > {known.Position} ORDER BY seq LIMIT {MaxChanges + 1L}",
             row => new Entry(row.Long("seq"), row.Text("resource"), row.Text("id")),
             cancellation
         );
-        return changes.Length > MostChanges ? null : changes;
+        return changes.Length > MaxChanges ? null : changes;
     }
 
     private async Task<AgendaSources> Changed(

@@ -110,10 +110,14 @@ internal static class CalendarSeries
     )
     {
         var view = offering.View;
-        var trustChanged =
-            view.Facts.Checked is not { Year: > 2000 } day ? default
-            : offering.IsInDoubt(today) ? Oslo.EndOf(day.AddDays(OfferingView.DaysUntilDoubt))
-            : Oslo.EndOf(day.AddDays(-1)).AddSeconds(1);
+        DateTimeOffset trustChanged = default;
+        if (view.Facts.Checked is { Year: > 2000 } day)
+        {
+            trustChanged = offering.IsInDoubt(today)
+                ? Oslo.EndOf(day.AddDays(OfferingView.DaysUntilDoubt))
+                : Oslo.EndOf(day.AddDays(-1)).AddSeconds(1);
+        }
+
         return standIns
             .Select(it => it.View.Changed)
             .Concat([view.Changed, trustChanged, offering.House?.Changed ?? default])

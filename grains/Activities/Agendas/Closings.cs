@@ -17,16 +17,19 @@ internal static class Closings
     {
         if (
             house?.Hours?.Week is not { Exceptions.IsEmpty: false } week
-            || week.On(day) is not { Exception: { AsUsual: false } exception } said
+            || week.On(day) is not { Exception: { AsUsual: false } exception } hours
         )
         {
             return null;
         }
 
-        var isShorter = OpenFor(said.Times, day, starts, ends) < OpenFor(week.Usual(day), day, starts, ends);
-        return exception.IsClosing ? new(OccurrenceCause.CentreClosed, exception.Reason)
-            : isShorter ? new(OccurrenceCause.ShorterHours, exception.Reason)
-            : null;
+        if (exception.IsClosing)
+        {
+            return new(OccurrenceCause.CentreClosed, exception.Reason);
+        }
+
+        var isShorter = OpenFor(hours.Times, day, starts, ends) < OpenFor(week.Usual(day), day, starts, ends);
+        return isShorter ? new(OccurrenceCause.ShorterHours, exception.Reason) : null;
     }
 
     /// <summary>The first closed day of a period; null if there is none.</summary>

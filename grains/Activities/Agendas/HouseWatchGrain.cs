@@ -11,8 +11,8 @@ namespace NetworkBackend.Agendas;
 /// <summary>
 /// Compares houses, names and offerings with what it last passed on. That is stored with all other data, so a restore
 /// is no change.
-/// Reentrant, so that a request to look never waits for a pass. Only one pass runs at a time.
 /// </summary>
+/// <remarks>Reentrant, so that a request to look never waits for a pass. Only one pass runs at a time.</remarks>
 [GrainType("house-watch"), Reentrant]
 internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clock, ILogger<HouseWatchGrain> log)
     : PollingGrain(clock),

@@ -10,6 +10,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Agendas;
 
+/// <summary>Lists where others name an organisation, and passes its answers on to the activity or offering.</summary>
 [GrainType("mentions"), StatelessWorker, Reentrant]
 internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : Grain, IMentionsGrain
 {

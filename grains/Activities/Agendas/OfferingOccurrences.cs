@@ -28,10 +28,11 @@ internal sealed class PlacedOffering
     {
         var place = view.Facts.Place;
         var times = view.Facts.Times;
-        (View, House) = (view, house);
+        View = view;
+        House = house;
         OnMap = place.Town is null ? null : Premises.Locate(house, place.Town, place.Address);
-        IsAtCentre = place.Location is { } said
-            ? said.Kind == LocationKind.House
+        IsAtCentre = place.Location is { } location
+            ? location.Kind == LocationKind.House
             : house is not null && Premises.Contain(house, place, OnMap);
         var isElsewhere =
             !IsAtCentre && (place.Location is not null || (place.Address is not null && house?.Address is not null));
@@ -85,6 +86,11 @@ internal sealed class PlacedOffering
     /// <summary>The first day from one on that is within its season or an exception with times; null if it has no more dates.</summary>
     public DateOnly? PossibleFrom(DateOnly day)
     {
+        if (View.State != OfferingState.Published)
+        {
+            return null;
+        }
+
         var times = View.Facts.Times;
         DateOnly? season = times.Times.IsEmpty || times.Until < day ? null : times.From ?? day;
         var first = times
@@ -92,9 +98,7 @@ internal sealed class PlacedOffering
             .Select(it => (DateOnly?)it.Date)
             .Append(season)
             .Min();
-        return View.State != OfferingState.Published ? null
-            : first < day ? day
-            : first;
+        return first < day ? day : first;
     }
 
     /// <summary>True if nobody has confirmed it for so long that it may have stopped meeting.</summary>

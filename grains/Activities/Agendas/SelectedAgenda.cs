@@ -59,19 +59,12 @@ internal sealed class SelectedAgenda(
         {
             Items = access.Area is null
                 ? page.Items
-                :
-                [
-                    .. page.Items.Select(occurrence =>
-                        occurrence with
-                        {
-                            IsRemote = occurrence.Activity is { } activity
-                                ? remote.Contains(activity.Id)
-                                : occurrence.Place.IsOnline,
-                        }
-                    ),
-                ],
+                : [.. page.Items.Select(it => it with { IsRemote = IsRemote(it) })],
             AnyTime = selection.WithAnyTime ? AnyTime(offerings) : [],
         };
+
+        bool IsRemote(Occurrence occurrence) =>
+            occurrence.Activity is { } activity ? remote.Contains(activity.Id) : occurrence.Place.IsOnline;
     }
 
     /// <summary>The activities that were held before a cursor, each once, latest first.</summary>
@@ -143,19 +136,22 @@ internal sealed class SelectedAgenda(
         );
 
     /// <summary>Lists leave out what nobody has confirmed for long, so that nobody travels to a group that has stopped meeting.</summary>
-    private ImmutableArray<PlacedOffering> Selected(IEnumerable<PlacedOffering> offerings) =>
-        selection is not { Part: not AgendaPart.Activities, Venue: null }
-            ? []
-            :
-            [
-                .. offerings
-                    .Where(access.Admits)
-                    .Where(it => selection.Offering is { } named ? it.View.Id == named : !it.IsInDoubt(today))
-                    .Where(it => IsSought(it.View))
-                    .Where(offering =>
-                        criteria.All(it => it.IsMetBy(offering.View)) && HasWords(offering.View.Id.Value)
-                    ),
-            ];
+    private ImmutableArray<PlacedOffering> Selected(IEnumerable<PlacedOffering> offerings)
+    {
+        if (selection.Part == AgendaPart.Activities || selection.Venue is not null)
+        {
+            return [];
+        }
+
+        return
+        [
+            .. offerings
+                .Where(access.Admits)
+                .Where(it => selection.Offering is { } named ? it.View.Id == named : !it.IsInDoubt(today))
+                .Where(it => IsSought(it.View))
+                .Where(offering => criteria.All(it => it.IsMetBy(offering.View)) && HasWords(offering.View.Id.Value)),
+        ];
+    }
 
     private ImmutableArray<PlacedActivity> Activities()
     {

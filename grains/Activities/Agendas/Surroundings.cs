@@ -15,16 +15,18 @@ internal sealed record Surroundings(Func<OrganisationId, House?> House, Func<Act
     public PlacedActivity Placed(ActivityView activity) => new(activity, House, OfferingOf(activity));
 
     /// <summary>The same with one side of a change.</summary>
-    public Surroundings With(WatchedChange change, WatchedFacts? facts) =>
-        change.Offering is { } offering
-            ? this with
-            {
-                OfferingOf = it => it.Profile.Offering == offering ? facts?.AsOffering(offering) : OfferingOf(it),
-            }
-            : this with
-            {
-                House = it => it == change.Centre ? facts?.AsHouse() : House(it),
-            };
+    public Surroundings With(WatchedChange change, WatchedFacts? facts)
+    {
+        if (change.Offering is not { } offering)
+        {
+            return this with { House = it => it == change.Centre ? facts?.AsHouse() : House(it) };
+        }
+
+        return this with
+        {
+            OfferingOf = it => it.Profile.Offering == offering ? facts?.AsOffering(offering) : OfferingOf(it),
+        };
+    }
 
     /// <summary>
     /// A description in which the place and the house agree, if only one of them was changed.

@@ -36,14 +36,15 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
     /// <summary>The resource of a row with a digest instead of facts: the last change of a centre's address that was only a new spelling.</summary>
     public const string Correction = "correction";
 
-    public async Task<long> LastPosition(CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"SELECT seq FROM change ORDER BY seq DESC LIMIT 1",
-                row => row.Long("seq"),
-                cancellation
-            )
-        ).SingleOrDefault();
+    public async Task<long> LastPosition(CancellationToken cancellation)
+    {
+        var positions = await readModel.Query(
+            $"SELECT seq FROM change ORDER BY seq DESC LIMIT 1",
+            row => row.Long("seq"),
+            cancellation
+        );
+        return positions.SingleOrDefault();
+    }
 
     public Task<ImmutableArray<string>> Changed(string resource, long after, CancellationToken cancellation) =>
         readModel.Query(

@@ -60,11 +60,16 @@ internal static class Watching
     }
 
     /// <summary>Usual times alone put no activity in doubt. Reasons are left out, because they must stay erasable.</summary>
-    private static WeeklyTimes? IfDaysDiffer(WeeklyTimes? times) =>
-        times is { Exceptions.IsEmpty: false }
-            ? times with
-            {
-                Exceptions = [.. times.Exceptions.Select(it => it with { Reason = null })],
-            }
-            : null;
+    private static WeeklyTimes? IfDaysDiffer(WeeklyTimes? times)
+    {
+        if (times is null || times.Exceptions.IsEmpty)
+        {
+            return null;
+        }
+
+        return times with
+        {
+            Exceptions = [.. times.Exceptions.Select(it => it with { Reason = null })],
+        };
+    }
 }

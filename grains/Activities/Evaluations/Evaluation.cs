@@ -14,7 +14,7 @@ namespace NetworkBackend.Evaluations;
 internal sealed record Evaluation
 {
     /// <summary>The lowest threshold if a service asked for the activity: it may know the people who answer.</summary>
-    private const int LeastForService = 5;
+    private const int MinThresholdForService = 5;
 
     public static Evaluation None { get; } = new();
 
@@ -106,7 +106,7 @@ internal sealed record Evaluation
         hiddenBelow switch
         {
             < 3 or > 100 => EvaluationRefusals.OutOfReach,
-            < LeastForService when standing.IsCommissioned => EvaluationRefusals.TooFewForService,
+            < MinThresholdForService when standing.IsCommissioned => EvaluationRefusals.TooFewForService,
             _ => null,
         };
 
@@ -155,27 +155,24 @@ internal sealed record Evaluation
 
     /// <summary>Records an answer. The transaction checks that the same participant has not answered before.</summary>
     /// <param name="standing">The activity's state as the caller sees it.</param>
-    /// <param name="noTicket">Why the caller may not answer; null if they may.</param>
-    /// <param name="isRepeat">True if the person has answered with another sign-up.</param>
     public Decision<EvaluationEvent> Answer(
         ActivityStanding standing,
-        Refusal? noTicket,
+        EvaluationAnswerContext context,
         ImmutableArray<GivenAnswer> answers,
-        DateTimeOffset now,
-        bool isRepeat = false
+        DateTimeOffset now
     ) =>
         standing switch
         {
             _ when Version == 0 => EvaluationRefusals.NotFound,
             _ when IsClosed || now >= Until => EvaluationRefusals.Closed,
             { HasBegun: false } => EvaluationRefusals.NotBegun,
-            _ when noTicket is not null => noTicket,
-            _ when answers.IsEmpty
-                    || answers.DistinctBy(it => it.Key).Count() != answers.Length
-                    || !answers.All(Fits) => EvaluationRefusals.NotAnswers,
+            _ when context is { HasTicket: false, HasCode: true } => EvaluationRefusals.NoSuchCode,
+            _ when !context.HasTicket => EvaluationRefusals.NotThere,
+            _ when !AreValid(answers) => EvaluationRefusals.NotAnswers,
+            _ when EvaluationAnswerFields.All.CheckEach(context.Sent, []) is { } tooLong => tooLong,
 
             // A refusal would tell whoever signed up in their name that the person was there.
-            _ when isRepeat => Decision.AlreadySo,
+            _ when context.IsRepeat => Decision.AlreadySo,
             _ => new EvaluationAnswered([.. answers.OrderBy(it => it.Key, StringComparer.Ordinal)]),
         };
 
@@ -194,20 +191,23 @@ internal sealed record Evaluation
 
     /// <summary>The minimum number of answers. A service can have asked for the activity after the questions were written.</summary>
     public int ThresholdFor(ActivityStanding standing) =>
-        standing.IsCommissioned && !IsClosed ? Math.Max(HiddenBelow, LeastForService) : HiddenBelow;
+        standing.IsCommissioned && !IsClosed ? Math.Max(HiddenBelow, MinThresholdForService) : HiddenBelow;
 
     /// <summary>Why the caller cannot see the results; null if they can.</summary>
     public Refusal? Hidden(ActivityStanding standing) =>
         IsClosed && (standing.IsOrganiser || standing.IsReported) ? null : EvaluationRefusals.NoResults;
 
     /// <summary>The counted answers to a question; null if the question or the evaluation has fewer than <see cref="HiddenBelow"/>.</summary>
-    public Tally? Shown(string key) =>
-        IsClosed
-        && Answered >= HiddenBelow
-        && Tallies.GetValueOrDefault(key) is { } tally
-        && tally.Answered >= HiddenBelow
-            ? tally
-            : null;
+    public Tally? Shown(string key)
+    {
+        if (!IsClosed || Answered < HiddenBelow)
+        {
+            return null;
+        }
+
+        var tally = Tallies.GetValueOrDefault(key);
+        return tally?.Answered >= HiddenBelow ? tally : null;
+    }
 
     /// <summary>The hashes of the free-text answers that organisers see, or saw before they were erased.</summary>
     public IEnumerable<string> ShownTexts() => Questions.SelectMany(it => Shown(it.Key)?.Texts ?? []).Distinct();
@@ -248,15 +248,17 @@ internal sealed record Evaluation
     public Evaluation With(ImmutableArray<EvaluationEvent> events) =>
         events.Aggregate(this, (state, change) => state.With(change));
 
-    private EvaluationClosed Closed(ActivityStanding standing) =>
-        new(
-            standing.Dated,
-            standing.IsListed,
-            ThresholdFor(standing) is var threshold && threshold == HiddenBelow ? null : threshold
-        );
+    private EvaluationClosed Closed(ActivityStanding standing)
+    {
+        var threshold = ThresholdFor(standing);
+        return new(standing.Dated, standing.IsListed, threshold == HiddenBelow ? null : threshold);
+    }
 
     private Tally TallyOf(string key) =>
         Tallies.GetValueOrDefault(key) ?? Tally.Of(Questions.First(it => it.Key == key));
+
+    private bool AreValid(ImmutableArray<GivenAnswer> answers) =>
+        !answers.IsEmpty && answers.DistinctBy(it => it.Key).Count() == answers.Length && answers.All(Fits);
 
     private bool Fits(GivenAnswer answer) =>
         Questions.FirstOrDefault(it => it.Key == answer.Key) is { } question
@@ -266,28 +268,25 @@ internal sealed record Evaluation
                 : answer.TextHash is null && answer.Value >= 1 && answer.Value <= question.Highest
         );
 
-    private static EvaluationQuestion? QuestionOf(PlannedQuestion question, string language) =>
-        (CommonQuestions.Find(question.Key), question) switch
+    private static EvaluationQuestion? QuestionOf(PlannedQuestion question, string language)
+    {
+        if (CommonQuestions.Find(question.Key) is { } common)
         {
-            ({ } common, { Options.IsEmpty: true })
-                when (question.Kind ?? common.Kind) == common.Kind
-                    && (question.Text is null || question.Text == common.In(language)) => new(
-                common.Key,
-                common.Kind,
-                common.In(language),
-                Options: [],
-                IsCommon: true
-            ),
-            (null, { Kind: { } kind, Text: { } text })
-                when IdShape.IsSlug(question.Key) && OneLine.Is(text) && AreOptions(kind, question.Options) => new(
-                question.Key,
-                kind,
-                text.Trim(),
-                question.Options,
-                false
-            ),
-            _ => null,
-        };
+            var isUnchanged =
+                question.Options.IsEmpty
+                && (question.Kind ?? common.Kind) == common.Kind
+                && (question.Text is null || question.Text == common.In(language));
+            return isUnchanged ? new(common.Key, common.Kind, common.In(language), Options: [], IsCommon: true) : null;
+        }
+
+        if (question is not { Kind: { } kind, Text: { } text })
+        {
+            return null;
+        }
+
+        var isValid = IdShape.IsSlug(question.Key) && OneLine.Is(text) && AreOptions(kind, question.Options);
+        return isValid ? new(question.Key, kind, text.Trim(), question.Options, IsCommon: false) : null;
+    }
 
     private static bool AreOptions(QuestionKind kind, ImmutableArray<string> options) =>
         kind != QuestionKind.Choice
@@ -309,19 +308,25 @@ internal sealed record Tally(int Answered, ImmutableArray<int> Counts, Immutable
         new(
             Answered + 1,
             answer.Value is { } value ? Counts.SetItem(value - 1, Counts[value - 1] + 1) : Counts,
-            answer.TextHash is { } hash ? Texts.Insert(PlaceOf(hash), hash) : Texts
+            answer.TextHash is { } hash ? Texts.Insert(InsertionIndexOf(hash), hash) : Texts
         );
 
     /// <summary>What is left of an answer follows the erased one, so it keeps its place in the results.</summary>
-    public Tally With(EvaluationRedacted erased) =>
-        erased.Replacement is not { } left
-            ? this
-            : this with
-            {
-                Texts = [.. Texts.SelectMany(it => erased.Hashes.Contains(it) ? new[] { it, left } : [it])],
-            };
+    public Tally With(EvaluationRedacted erased)
+    {
+        if (erased.Replacement is not { } replacement)
+        {
+            return this;
+        }
+
+        var texts = Texts.SelectMany(it => erased.Hashes.Contains(it) ? new[] { it, replacement } : [it]);
+        return this with { Texts = [.. texts] };
+    }
 
     /// <summary>The hashes are sorted already, so a binary search finds the position.</summary>
-    private int PlaceOf(string hash) =>
-        Texts.BinarySearch(hash, StringComparer.Ordinal) is var found && found < 0 ? ~found : found;
+    private int InsertionIndexOf(string hash)
+    {
+        var index = Texts.BinarySearch(hash, StringComparer.Ordinal);
+        return index < 0 ? ~index : index;
+    }
 }

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Callers;
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
@@ -10,7 +9,8 @@ using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Evaluations;
 
-/// <summary>Answers are recorded anonymously, like registrations.</summary>
+/// <summary>Holds the questions about an activity, and counts the answers.</summary>
+/// <remarks>Answers are recorded anonymously, like registrations.</remarks>
 [GrainType("evaluation")]
 internal sealed class EvaluationGrain(
     IJournal<Evaluation, EvaluationEvent> journal,
@@ -29,7 +29,7 @@ internal sealed class EvaluationGrain(
         EvaluationPlan plan,
         CancellationToken cancellation
     ) =>
-        Shown(
+        RecordAndView(
             command,
             (it, standing) => it.Plan(standing, basedOn, plan, standing.Language, Clock.Now()),
             AppendExtras.None,
@@ -39,10 +39,14 @@ internal sealed class EvaluationGrain(
     public async Task<Outcome<EvaluationView>> Get(Caller by, CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);
-        var standing = await Standing(by, cancellation);
-        return !standing.Succeeded ? standing.Refusal
-            : Journal.Durable.State.Version == 0 ? EvaluationRefusals.NotFound
-            : View(Journal.Durable.State, standing.Value);
+        var standing = await LoadStanding(by, cancellation);
+        if (!standing.Succeeded)
+        {
+            return standing.Refusal;
+        }
+
+        var evaluation = Journal.Durable.State;
+        return evaluation.Version == 0 ? EvaluationRefusals.NotFound : View(evaluation, standing.Value);
     }
 
     public async Task<Outcome<ImmutableArray<string>>> MakeCodes(
@@ -51,7 +55,7 @@ internal sealed class EvaluationGrain(
         CancellationToken cancellation
     )
     {
-        var outcome = await Shown(
+        var outcome = await RecordAndView(
             command,
             (it, standing) => it.MakeCodes(standing, count),
             AppendExtras.None,
@@ -76,22 +80,20 @@ internal sealed class EvaluationGrain(
         [
             .. answers.Select((it, i) => new GivenAnswer(it.Key, it.Value, texts[i]?.Hash)),
         ];
-        var found = await Standing(command.By, cancellation);
+        var found = await LoadStanding(command.By, cancellation);
         if (!found.Succeeded)
         {
             return found.Refusal;
         }
 
         var standing = found.Value;
-        var ticket =
-            code is not null ? tickets.Of(Id, code)
-            : standing.Seat is { } seat ? tickets.Of(Id, seat)
-            : null;
-        var noTicket =
-            ticket is not null ? null
-            : code is null ? EvaluationRefusals.NotThere
-            : EvaluationRefusals.NoSuchCode;
-        var isRepeat = code is null && await tickets.HasAnswered(Id, standing.OtherSignUps, cancellation);
+        var ticket = TicketOf(code, standing);
+        EvaluationAnswerContext context = new(HasTicket: ticket is not null)
+        {
+            HasCode = code is not null,
+            IsRepeat = code is null && await tickets.HasAnswered(Id, standing.OtherSignUps, cancellation),
+            Sent = answers,
+        };
         AppendExtras extras = new(
             [.. texts.OfType<StoredText>()],
             ticket is null ? [] : [EvaluationTickets.Take(Id, ticket)]
@@ -99,10 +101,9 @@ internal sealed class EvaluationGrain(
         {
             NeedsNoHistory = true,
         };
-        var tooLong = EvaluationAnswerFields.All.CheckEach(answers, []);
         var outcome = await Record(
-            tickets.Nobodys(command),
-            it => it.Answer(standing, noTicket, given, Clock.Now(), isRepeat).Unless(tooLong),
+            tickets.Anonymised(command),
+            it => it.Answer(standing, context, given, Clock.Now()),
             extras,
             cancellation
         );
@@ -110,16 +111,29 @@ internal sealed class EvaluationGrain(
     }
 
     public Task<Outcome<EvaluationView>> Close(Command command, CancellationToken cancellation) =>
-        Shown(command, (it, standing) => it.Close(standing), new([], [EvaluationTickets.Forget(Id)]), cancellation);
+        RecordAndView(
+            command,
+            (it, standing) => it.Close(standing),
+            new([], [EvaluationTickets.Forget(Id)]),
+            cancellation
+        );
 
     public async Task<Outcome<EvaluationResults>> Results(Caller by, CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);
-        var standing = await Standing(by, cancellation);
+        var standing = await LoadStanding(by, cancellation);
         var evaluation = Journal.Durable.State;
-        return !standing.Succeeded ? standing.Refusal
-            : evaluation.Hidden(standing.Value) is { } hidden ? hidden
-            : await Results(evaluation, standing.Value.IsOrganiser, cancellation);
+        if (!standing.Succeeded)
+        {
+            return standing.Refusal;
+        }
+
+        if (evaluation.Hidden(standing.Value) is { } hidden)
+        {
+            return hidden;
+        }
+
+        return await Results(evaluation, standing.Value.IsOrganiser, cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<string>>> HandOutCodes(
@@ -129,17 +143,20 @@ internal sealed class EvaluationGrain(
     )
     {
         var activity = await GrainFactory.Activity(Id).Get(command.By, cancellation);
-        var outcome = !activity.Succeeded
-            ? activity.Refusal
-            : await Shown(
-                command,
-                (evaluation, standing) =>
-                    evaluation
-                        .PlanUsual(standing, activity.Value, Clock.Now())
-                        .Then(events => evaluation.With(events).MakeCodes(standing, count)),
-                AppendExtras.None,
-                cancellation
-            );
+        if (!activity.Succeeded)
+        {
+            return activity.Refusal;
+        }
+
+        var outcome = await RecordAndView(
+            command,
+            (evaluation, standing) =>
+                evaluation
+                    .PlanUsual(standing, activity.Value, Clock.Now())
+                    .Then(events => evaluation.With(events).MakeCodes(standing, count)),
+            AppendExtras.None,
+            cancellation
+        );
         return outcome.Select(_ => tickets.Codes(Id, command, count));
     }
 
@@ -167,7 +184,7 @@ internal sealed class EvaluationGrain(
     {
         Caller editor = new(Person: null, owner, Role.Editor, Scopes: [], Key: null);
         var activity = await GrainFactory.Activity(Id).Get(editor, cancellation);
-        var standing = await Standing(editor, cancellation);
+        var standing = await LoadStanding(editor, cancellation);
         if (activity.Succeeded && standing.Succeeded)
         {
             await OpenUsual(editor, activity.Value, standing.Value, cancellation);
@@ -198,7 +215,7 @@ internal sealed class EvaluationGrain(
     protected override Task HandleDue(CancellationToken cancellation)
     {
         Command command = new(Caller.System, $"evaluation:{Id}:due@{Journal.Durable.Version}", "");
-        return Shown(
+        return RecordAndView(
             command,
             (it, standing) => it.Due(standing, Clock.Now()),
             new(Texts: [], [EvaluationTickets.Forget(Id)], RememberNothing: true),
@@ -206,14 +223,24 @@ internal sealed class EvaluationGrain(
         );
     }
 
-    private async Task<Outcome<EvaluationView>> Shown(
+    private string? TicketOf(string? code, ActivityStanding standing)
+    {
+        if (code is not null)
+        {
+            return tickets.Of(Id, code);
+        }
+
+        return standing.Seat is { } seat ? tickets.Of(Id, seat) : null;
+    }
+
+    private async Task<Outcome<EvaluationView>> RecordAndView(
         Command command,
         Func<Evaluation, ActivityStanding, Decision<EvaluationEvent>> decide,
         AppendExtras extras,
         CancellationToken cancellation
     )
     {
-        var standing = await Standing(command.By, cancellation);
+        var standing = await LoadStanding(command.By, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
@@ -231,7 +258,7 @@ internal sealed class EvaluationGrain(
         CancellationToken cancellation
     )
     {
-        var standing = await Standing(command.By, cancellation);
+        var standing = await LoadStanding(command.By, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
@@ -273,48 +300,46 @@ internal sealed class EvaluationGrain(
             ? ImmutableDictionary<string, StoredText>.Empty
             : await store.ReadTexts(Journal.Stream, hashes, cancellation);
 
-    private EvaluationView View(Evaluation of, ActivityStanding standing) =>
+    private EvaluationView View(Evaluation evaluation, ActivityStanding standing) =>
         new(
             Id,
-            of.Version,
-            of.Questions,
-            of.Until,
-            of.ThresholdFor(standing),
-            of.IsOpen(standing, Clock.Now()),
-            of.IsClosed,
-            standing.IsOrganiser ? of.Answered : null
+            evaluation.Version,
+            evaluation.Questions,
+            evaluation.Until,
+            evaluation.ThresholdFor(standing),
+            evaluation.IsOpen(standing, Clock.Now()),
+            evaluation.IsClosed,
+            standing.IsOrganiser ? evaluation.Answered : null
         );
 
-    private async Task<EvaluationResults> Results(Evaluation of, bool isFull, CancellationToken cancellation)
+    private async Task<EvaluationResults> Results(Evaluation evaluation, bool isFull, CancellationToken cancellation)
     {
-        var texts = await ReadTexts(isFull ? [.. of.ShownTexts()] : [], cancellation);
-        return of.Answered < of.HiddenBelow
-            ? new(Id, of.Version, of.HiddenBelow, Answered: null, Questions: [], isFull)
-            : new(
-                Id,
-                of.Version,
-                of.HiddenBelow,
-                of.Answered,
-                [.. of.Questions.Select(it => Result(it, of.Shown(it.Key), texts))],
-                isFull
-            );
+        var texts = await ReadTexts(isFull ? [.. evaluation.ShownTexts()] : [], cancellation);
+        if (evaluation.Answered < evaluation.HiddenBelow)
+        {
+            return new(Id, evaluation.Version, evaluation.HiddenBelow, Answered: null, Questions: [], isFull);
+        }
+
+        var questions = evaluation.Questions.Select(it => Result(it, evaluation.Shown(it.Key), texts));
+        return new(Id, evaluation.Version, evaluation.HiddenBelow, evaluation.Answered, [.. questions], isFull);
     }
 
     private static QuestionResult Result(
         EvaluationQuestion question,
         Tally? tally,
         ImmutableDictionary<string, StoredText> texts
-    ) =>
-        tally is null
-            ? new(question, Answered: null, Counts: [], Texts: [])
-            : new(
-                question,
-                tally.Answered,
-                tally.Counts,
-                [.. tally.Texts.Select(texts.GetValueOrDefault).OfType<StoredText>().Select(it => it.Body)]
-            );
+    )
+    {
+        if (tally is null)
+        {
+            return new(question, Answered: null, Counts: [], Texts: []);
+        }
 
-    private async Task<Outcome<ActivityStanding>> Standing(Caller by, CancellationToken cancellation)
+        var bodies = tally.Texts.Select(texts.GetValueOrDefault).OfType<StoredText>().Select(it => it.Body);
+        return new(question, tally.Answered, tally.Counts, [.. bodies]);
+    }
+
+    private async Task<Outcome<ActivityStanding>> LoadStanding(Caller by, CancellationToken cancellation)
     {
         var standing = await GrainFactory.Activity(Id).Standing(by, cancellation);
         ForgetIfUnknown();

@@ -27,12 +27,10 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
         var isNarrow = labels is [{ Kind: not Criterion.OfKind, Values.Length: 1 }, ..];
         labels = labels.Length == 0 ? [new("all", "")] : labels; // unlisted activities have no such label
         Conditions where = new();
-        var (from, by) = isNarrow
-            ? (
-                $"activity_label l JOIN evaluation_result r ON r.question = {where.Value(filter.Question)} AND r.dated = l.dated AND r.activity = l.activity",
-                "l"
-            )
-            : ("evaluation_result r", "r");
+        var sorted = isNarrow ? "l" : "r";
+        var from = isNarrow
+            ? $"activity_label l JOIN evaluation_result r ON r.question = {where.Value(filter.Question)} AND r.dated = l.dated AND r.activity = l.activity"
+            : "evaluation_result r";
         where.Add(
             isNarrow
                 ? $"l.kind = {where.Value(labels[0].Kind)} AND {labels[0].In("l.value", where)}"
@@ -43,15 +41,15 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
             where.Add(label.IsAmong("activity_label m WHERE m.activity = r.activity", where));
         }
 
-        where.When($"{by}.dated >=", filter.Selection.From);
-        where.When($"{by}.dated <", filter.Selection.To);
-        where.When($"({by}.dated, {by}.activity) <", before?.Dated, before?.Id.Value);
+        where.When($"{sorted}.dated >=", filter.Selection.From);
+        where.When($"{sorted}.dated <", filter.Selection.To);
+        where.When($"({sorted}.dated, {sorted}.activity) <", before?.Dated, before?.Id.Value);
 
         return where.Of(
             $"""
             SELECT r.activity AS activity, r.dated AS dated, r.answered AS answered, r.counts AS counts, a.owner AS owner, a.others AS others, a.members AS members, a.facts AS facts
             FROM {from} JOIN activity_row a ON a.id = r.activity AND {Conditions.Residual("a.state = 'reported'")}
-            WHERE {where} ORDER BY {by}.dated DESC, {by}.activity DESC LIMIT {where.Value((long)limit)}
+            WHERE {where} ORDER BY {sorted}.dated DESC, {sorted}.activity DESC LIMIT {where.Value((long)limit)}
             """
         );
     }

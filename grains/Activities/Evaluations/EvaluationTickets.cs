@@ -44,22 +44,23 @@ internal sealed class EvaluationTickets(IRegistrationsKey key, Registrants regis
             .Replace('O', '0')
             .Replace('I', '1')
             .Replace('L', '1');
-        return
-            typed.Length == 2 * Half
-            && CryptographicOperations.FixedTimeEquals(
-                Encoding.UTF8.GetBytes(typed[Half..]),
-                Encoding.UTF8.GetBytes(ProofOf(activity, typed[..Half]))
-            )
-            ? Digest($"evaluation turn\n{activity}\n{typed}")
-            : null;
+        if (typed.Length != 2 * Half)
+        {
+            return null;
+        }
+
+        var proof = Encoding.UTF8.GetBytes(typed[Half..]);
+        var expected = Encoding.UTF8.GetBytes(ProofOf(activity, typed[..Half]));
+        var isValid = CryptographicOperations.FixedTimeEquals(proof, expected);
+        return isValid ? Digest($"evaluation turn\n{activity}\n{typed}") : null;
     }
 
     /// <summary>
     /// The anonymous form of a command. The journal keeps its fingerprint permanently. A request contains the code and has few possible answers, so the
     /// fingerprint is keyed with a secret to prevent guessing.
     /// </summary>
-    public Command Nobodys(Command command) =>
-        registrants.Nobodys(command) with
+    public Command Anonymised(Command command) =>
+        registrants.Anonymised(command) with
         {
             Fingerprint = Digest($"evaluation answer\n{command.Fingerprint}"),
         };
@@ -69,19 +70,21 @@ internal sealed class EvaluationTickets(IRegistrationsKey key, Registrants regis
         ActivityId activity,
         ImmutableArray<RegistrationId> registrations,
         CancellationToken cancellation
-    ) =>
-        !registrations.IsDefaultOrEmpty
-        && !(
-            await readModel.Query(
-                Statements.In(
-                    "SELECT ticket FROM evaluation_turn WHERE activity = @p0 AND ticket IN",
-                    registrations.Select(it => Of(activity, it)),
-                    activity.Value
-                ),
-                row => row.Text("ticket"),
-                cancellation
-            )
-        ).IsEmpty;
+    )
+    {
+        if (registrations.IsDefaultOrEmpty)
+        {
+            return false;
+        }
+
+        var query = Statements.In(
+            "SELECT ticket FROM evaluation_turn WHERE activity = @p0 AND ticket IN",
+            registrations.Select(it => Of(activity, it)),
+            activity.Value
+        );
+        var used = await readModel.Query(query, row => row.Text("ticket"), cancellation);
+        return !used.IsEmpty;
+    }
 
     /// <summary>Marks a ticket as used. Fails if it already was.</summary>
     public static Statement Take(ActivityId activity, string ticket) =>

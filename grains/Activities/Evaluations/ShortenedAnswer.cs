@@ -41,15 +41,14 @@ internal static class ShortenedAnswer
     /// <summary>Only whole words count: without its first letter, "utrygg" would say the opposite.</summary>
     private static Match[] Occurrences(string answer, string phrase)
     {
+        if (!phrase.Any(char.IsLetterOrDigit))
+        {
+            return [];
+        }
+
         var words = phrase.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(Regex.Escape);
         var pattern = $"(?<!{Letter}){string.Join(@"\s+", words)}(?!{Letter})";
-        return phrase.Any(char.IsLetterOrDigit)
-            ?
-            [
-                .. Regex
-                    .Matches(answer, pattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)
-                    .AsEnumerable(),
-            ]
-            : [];
+        var matches = Regex.Matches(answer, pattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
+        return [.. matches.AsEnumerable()];
     }
 }

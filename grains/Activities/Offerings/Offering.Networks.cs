@@ -16,10 +16,16 @@ internal sealed partial record Offering
 {
     public ImmutableArray<RemovedNetwork> RemovedFrom { get; init; } = [];
 
-    public Decision<OfferingEvent> RemoveNetwork(NetworkId network, string reasonHash, DateTimeOffset now) =>
-        RemovedFrom.Has(network) ? Decision.AlreadySo
-        : !IsShown || Facts!.ShownIn?.Contains(network) != true ? NetworkRefusals.NoSuchItem
-        : new OfferingNetworkRemoved(network, reasonHash, now);
+    public Decision<OfferingEvent> RemoveNetwork(NetworkId network, string reasonHash, DateTimeOffset now)
+    {
+        if (RemovedFrom.Has(network))
+        {
+            return Decision.AlreadySo;
+        }
+
+        var isShownInNetwork = IsShown && Facts!.ShownIn?.Contains(network) == true;
+        return isShownInNetwork ? new OfferingNetworkRemoved(network, reasonHash, now) : NetworkRefusals.NoSuchItem;
+    }
 
     public Decision<OfferingEvent> AcknowledgeRemoval(Caller by, NetworkId network, string stream) =>
         ForEditors(by) ?? RemovedFrom.Acknowledge<OfferingEvent>(network, stream, new OfferingRemovalSeen(network));

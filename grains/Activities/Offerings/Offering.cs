@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
+using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
@@ -12,50 +13,6 @@ using NetworkBackend.Shared.Journals;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Offerings;
-
-/// <summary>The events of an offering. Their names are stored in the journal permanently.</summary>
-[JsonDerivedType(typeof(OfferingWritten), "offering.written")]
-[JsonDerivedType(typeof(OfferingMoved), "offering.moved")]
-[JsonDerivedType(typeof(OfferingChecked), "offering.checked")]
-[JsonDerivedType(typeof(OfferingCounted), "offering.counted")]
-[JsonDerivedType(typeof(OfferingTidied), "offering.tidied")]
-[JsonDerivedType(typeof(OfferingNetworkRemoved), "offering.network_removed")]
-[JsonDerivedType(typeof(OfferingRemovalSeen), "offering.removal_seen")]
-[JsonDerivedType(typeof(OfferingHostNamed), "offering.host_named")]
-[JsonDerivedType(typeof(OfferingHostAnswered), "offering.host_answered")]
-internal abstract record OfferingEvent;
-
-/// <summary>The published offering begins to name another centre's house, and that centre is told.</summary>
-internal sealed record OfferingHostNamed(OrganisationId Centre) : OfferingEvent
-{
-    /// <summary>What has changed for the host, if it was named before.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public HostChange? Change { get; init; }
-}
-
-internal sealed record OfferingHostAnswered(OrganisationId Centre, bool Agrees, DateTimeOffset At) : OfferingEvent;
-
-/// <param name="Owner">The centre that it belongs to.</param>
-/// <param name="Facts">All that is said about it, with the hashes of texts that people wrote instead of these texts; see <see cref="OfferingTexts"/>.</param>
-/// <param name="At">The current time.</param>
-/// <param name="IsErasure">True if placeholders replace texts that were erased.</param>
-internal sealed record OfferingWritten(
-    OrganisationId Owner,
-    OfferingFacts Facts,
-    DateTimeOffset At,
-    bool? IsErasure = null
-) : OfferingEvent;
-
-internal sealed record OfferingMoved(OfferingState To, DateTimeOffset At) : OfferingEvent;
-
-/// <param name="On">The day on which somebody confirmed that all of it is right.</param>
-internal sealed record OfferingChecked(DateOnly On) : OfferingEvent;
-
-/// <param name="People">How many came; null if the number was removed.</param>
-internal sealed record OfferingCounted(DateOnly Day, int? People) : OfferingEvent;
-
-/// <param name="On">The day on which days that differed long ago were forgotten.</param>
-internal sealed record OfferingTidied(DateOnly On) : OfferingEvent;
 
 /// <summary>The state of an offering.</summary>
 internal sealed partial record Offering
@@ -99,10 +56,18 @@ internal sealed partial record Offering
     public ImmutableArray<NetworkId> MembersOf => Facts?.MembersOf ?? [];
 
     /// <summary>The networks whose members can read it, or null for everybody; empty for a draft.</summary>
-    public IEnumerable<NetworkId?> Readers =>
-        !IsShown ? []
-        : MembersOf.IsEmpty ? [null]
-        : MembersOf.Select(it => (NetworkId?)it);
+    public IEnumerable<NetworkId?> Readers
+    {
+        get
+        {
+            if (!IsShown)
+            {
+                return [];
+            }
+
+            return MembersOf.IsEmpty ? [null] : MembersOf.Select(it => (NetworkId?)it);
+        }
+    }
 
     private bool IsShown => State is OfferingState.Published or OfferingState.Paused;
 
@@ -110,49 +75,113 @@ internal sealed partial record Offering
     public bool IsSeenBy(Caller by, bool isMember = false) =>
         Facts is not null && (IsPublic || by.MayReadFor(Owner) || (IsShown && isMember));
 
-    /// <param name="owner">The centre that it is for.</param>
-    /// <param name="facts">What is said about it, with hashes. <see cref="OfferingRules"/> has checked the texts.</param>
-    /// <param name="publish">True to publish it at once.</param>
-    /// <param name="now">The current time. Who writes an offering has checked it.</param>
+    /// <summary>The first rules of creating and publishing. They also refuse a repeated command, so they precede the decision.</summary>
+    public static Refusal? CheckOwner(OfferingOwnerContext owner) =>
+        owner switch
+        {
+            { IsCentre: false } => CentreRefusals.NotFound,
+            { IsClosed: true } => CentreRefusals.Closed,
+            _ => null,
+        };
+
+    /// <summary>The first rule of <see cref="ChangeDate"/>. It also refuses a repeated command.</summary>
+    public static Refusal? CheckDate(WeeklyTimes times, WeeklyException date) =>
+        date.IsClosing && !times.CanCancel(date.Date) ? OfferingRefusals.NotOnThen : null;
+
+    /// <summary>
+    /// Checks the networks and the place, and fills in what was omitted. It follows <see cref="OfferingRules"/>.
+    /// Both also refuse a repeated command, so they precede the decision.
+    /// </summary>
+    public static Outcome<PreparedOffering> Prepare(OfferingFacts facts, OfferingContext context, DateOnly today)
+    {
+        if (!context.MayNameNetworks)
+        {
+            return OfferingRefusals.NotAMember;
+        }
+
+        var stored = context.Stored;
+        var sentPlace = facts.Place with { Location = facts.Place.Location ?? stored?.Place.Location };
+        var place = OfferingPlaces.Settle(sentPlace, stored?.Place, context.House);
+        if (!place.Succeeded)
+        {
+            return place.Refusal;
+        }
+
+        var shownIn = facts.ShownIn ?? stored?.ShownIn ?? [];
+        var placed = facts with { ShownIn = shownIn.IsEmpty ? null : shownIn, Place = place.Value };
+        var complete = OfferingFactsFields.All.KeepOmitted(placed, stored) with { Times = facts.Times.KeptOn(today) };
+        return new PreparedOffering(complete, OfferingTexts.Hashed(complete), stored);
+    }
+
+    /// <summary>Creates the offering, after <see cref="CheckOwner"/> and <see cref="Prepare"/>. It counts as checked today.</summary>
     public Decision<OfferingEvent> Create(
         Caller by,
         OrganisationId owner,
-        OfferingFacts facts,
+        PreparedOffering prepared,
         bool publish,
         DateTimeOffset now
-    ) =>
-        !by.MayEditFor(owner) ? OfferingRefusals.NotAnEditor
-        : Facts is not null ? OfferingRefusals.Exists
-        : (ImmutableArray<OfferingEvent>)
-            [
-                new OfferingWritten(owner, facts with { Checked = facts.Checked ?? Oslo.DayOf(now) }, now),
-                .. publish ? [new OfferingMoved(OfferingState.Published, now)] : Array.Empty<OfferingEvent>(),
-            ];
-
-    /// <summary>Replaces what is said about it. Changing it is not checking it.</summary>
-    public Decision<OfferingEvent> Change(Caller by, OfferingFacts facts, DateTimeOffset now)
+    )
     {
-        var complete = facts with { Checked = facts.Checked ?? Facts?.Checked };
-        return (Error(by) ?? CheckNetworks(facts)) is { } refusal ? refusal
-            : complete == Facts ? Decision.AlreadySo
-            : new OfferingWritten(Owner, complete, now);
+        if (!by.MayEditFor(owner))
+        {
+            return OfferingRefusals.NotAnEditor;
+        }
+
+        if (Facts is not null)
+        {
+            return OfferingRefusals.Exists;
+        }
+
+        if (prepared.CheckLimits() is { } tooLong)
+        {
+            return tooLong;
+        }
+
+        var facts = prepared.Hashed with { Checked = prepared.Hashed.Checked ?? Oslo.DayOf(now) };
+        Decision<OfferingEvent> written = new OfferingWritten(owner, facts, now);
+        return publish ? written.Then(_ => new OfferingMoved(OfferingState.Published, now)) : written;
     }
 
-    /// <summary>The same where the series may be another, which dates with times of their own follow.</summary>
-    public Decision<OfferingEvent> ChangeSeries(Caller by, OfferingFacts facts, DateTimeOffset now) =>
-        Change(by, facts with { Times = facts.Times.After(Facts?.Times ?? WeeklyTimes.None, Oslo.DayOf(now)) }, now);
-
-    /// <summary>The same, but an offering that has ended accepts other texts too, if all else stays.</summary>
-    public Decision<OfferingEvent> Correct(Caller by, OfferingFacts facts, DateTimeOffset now)
+    /// <summary>Replaces the facts, given with hashes. A change does not count as a check.</summary>
+    public Decision<OfferingEvent> Change(Caller by, OfferingFacts facts, DateTimeOffset now)
     {
-        var complete = facts with { Checked = facts.Checked ?? Facts?.Checked };
-        if (
-            State != OfferingState.Ended
-            || ForEditors(by) is not null
-            || WithoutTexts(complete) != WithoutTexts(Facts!)
-        )
+        if ((CheckEditable(by) ?? CheckNetworks(facts)) is { } refusal)
         {
-            return ChangeSeries(by, facts, now);
+            return refusal;
+        }
+
+        var complete = facts with { Checked = facts.Checked ?? Facts?.Checked };
+        return complete == Facts ? Decision.AlreadySo : new OfferingWritten(Owner, complete, now);
+    }
+
+    /// <summary>Changes one date, after <see cref="CheckDate"/> and <see cref="Prepare"/>.</summary>
+    public Decision<OfferingEvent> ChangeDate(Caller by, PreparedOffering prepared, DateTimeOffset now) =>
+        Change(by, prepared.Hashed, now).Unless(prepared.CheckLimits());
+
+    /// <summary>Changes any facts, after <see cref="Prepare"/>. Dates with times of their own follow a changed series.</summary>
+    public Decision<OfferingEvent> ChangeSeries(Caller by, PreparedOffering prepared, DateTimeOffset now)
+    {
+        var times = prepared.Hashed.Times.After(Facts?.Times ?? WeeklyTimes.None, Oslo.DayOf(now));
+        return Change(by, prepared.Hashed with { Times = times }, now).Unless(prepared.CheckLimits());
+    }
+
+    /// <summary>Changes and publishes, after <see cref="CheckOwner"/> and <see cref="Prepare"/>.</summary>
+    public Decision<OfferingEvent> ChangeAndPublish(Caller by, PreparedOffering prepared, DateTimeOffset now) =>
+        ChangeSeries(by, prepared, now).Then(events => With(events).Move(by, OfferingState.Published, now));
+
+    /// <summary>Like <see cref="ChangeSeries"/>, but an offering that has ended accepts other texts too, if all else stays.</summary>
+    public Decision<OfferingEvent> Correct(Caller by, PreparedOffering prepared, DateTimeOffset now)
+    {
+        var complete = prepared.Hashed with { Checked = prepared.Hashed.Checked ?? Facts?.Checked };
+        var editsEndedOffering = State == OfferingState.Ended && ForEditors(by) is null;
+        if (!editsEndedOffering || WithoutTexts(complete) != WithoutTexts(Facts!))
+        {
+            return ChangeSeries(by, prepared, now);
+        }
+
+        if (prepared.CheckLimits() is { } tooLong)
+        {
+            return tooLong;
         }
 
         return complete == Facts ? Decision.AlreadySo : new OfferingWritten(Owner, complete, now);
@@ -162,33 +191,54 @@ internal sealed partial record Offering
     }
 
     /// <summary>Moves it to another state. What has ended stays so, because its page has told everybody.</summary>
-    public Decision<OfferingEvent> Move(Caller by, OfferingState to, DateTimeOffset now) =>
-        State == to && Facts is not null && by.MayEditFor(Owner) ? Decision.AlreadySo
-        : Error(by) is { } refusal ? refusal
-        : (State, to) switch
+    /// <remarks><see cref="CheckOwner"/> comes before publishing.</remarks>
+    public Decision<OfferingEvent> Move(Caller by, OfferingState to, DateTimeOffset now)
+    {
+        if (State == to && Facts is not null && by.MayEditFor(Owner))
+        {
+            return Decision.AlreadySo;
+        }
+
+        if (CheckEditable(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return (State, to) switch
         {
             (_, OfferingState.Draft) or (OfferingState.Draft, OfferingState.Paused) => OfferingRefusals.NotFromHere,
             _ => new OfferingMoved(to, now),
         };
+    }
 
-    public Decision<OfferingEvent> Check(Caller by, DateOnly today) =>
-        Error(by) is { } refusal ? refusal
-        : Facts!.Checked == today ? Decision.AlreadySo
-        : new OfferingChecked(today);
+    public Decision<OfferingEvent> Check(Caller by, DateOnly today)
+    {
+        if (CheckEditable(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return Facts!.Checked == today ? Decision.AlreadySo : new OfferingChecked(today);
+    }
 
     /// <summary>Lets a day be as in other weeks again, and forgets how many came.</summary>
-    /// <param name="facts">What is said about it, without the exception.</param>
-    public Decision<OfferingEvent> Restore(Caller by, OfferingFacts facts, DateOnly day, DateTimeOffset now) =>
-        Change(by, facts, now) is var changed && (changed.Refusal is not null || Counts.All(it => it.Day != day))
-            ? changed
-            : (ImmutableArray<OfferingEvent>)[.. changed.Events, new OfferingCounted(day, null)];
+    /// <param name="prepared">The facts without the exception.</param>
+    public Decision<OfferingEvent> Restore(Caller by, PreparedOffering prepared, DateOnly day, DateTimeOffset now)
+    {
+        var changed = Change(by, prepared.Hashed, now).Unless(prepared.CheckLimits());
+        var isCounted = Counts.Any(it => it.Day == day);
+        return isCounted ? changed.Then(_ => new OfferingCounted(day, People: null)) : changed;
+    }
 
     /// <summary>Notes how many people came, also after it has ended.</summary>
     public Decision<OfferingEvent> Count(Caller by, DateOnly day, int people, DateOnly today) =>
-        ForEditors(by) is { } refusal ? refusal
-        : day > today ? OfferingRefusals.CountedEarly
-        : Counts.FirstOrDefault(it => it.Day == day)?.People == people ? Decision.AlreadySo
-        : new OfferingCounted(day, people);
+        ForEditors(by) switch
+        {
+            { } refusal => refusal,
+            _ when day > today => OfferingRefusals.CountedEarly,
+            _ when Counts.FirstOrDefault(it => it.Day == day)?.People == people => Decision.AlreadySo,
+            _ => new OfferingCounted(day, people),
+        };
 
     public Decision<OfferingEvent> Count(Caller by, ImmutableArray<OfferingCount> counts, DateOnly today) =>
         counts.Aggregate(new Decision<OfferingEvent>([], ForEditors(by)), (decided, count) =>
@@ -196,10 +246,14 @@ internal sealed partial record Offering
         );
 
     /// <summary>Replaces the texts of an offering that has ended. Any change erases those of others.</summary>
-    public Decision<OfferingEvent> Redact(Caller by, OfferingFacts erased, DateTimeOffset now) =>
-        ForEditors(by) is { } refusal ? refusal
-        : State != OfferingState.Ended ? OfferingRefusals.NotEnded
-        : Erase(erased, now);
+    public Decision<OfferingEvent> Redact(Caller by, OfferingFacts erased, string reason, DateTimeOffset now) =>
+        ForEditors(by) switch
+        {
+            { } refusal => refusal,
+            _ when State != OfferingState.Ended => OfferingRefusals.NotEnded,
+            _ when CommandTextFields.RedactionReason.Check(reason) is { } tooLong => tooLong,
+            _ => Erase(erased, now),
+        };
 
     public Decision<OfferingEvent> Erase(OfferingFacts erased, DateTimeOffset now) =>
         erased == Facts ? Decision.AlreadySo : new OfferingWritten(Owner, erased, now, IsErasure: true);
@@ -301,11 +355,16 @@ internal sealed partial record Offering
             HasBeenPublic = HasBeenPublic || after.IsPublic,
         };
 
-    private Refusal? Error(Caller by) =>
+    private Refusal? CheckEditable(Caller by) =>
         ForEditors(by) ?? (State == OfferingState.Ended ? OfferingRefusals.Ended : null);
 
-    private Refusal? ForEditors(Caller by) =>
-        !IsSeenBy(by) ? OfferingRefusals.NotFound
-        : !by.MayEditFor(Owner) ? OfferingRefusals.NotAnEditor
-        : null;
+    private Refusal? ForEditors(Caller by)
+    {
+        if (!IsSeenBy(by))
+        {
+            return OfferingRefusals.NotFound;
+        }
+
+        return by.MayEditFor(Owner) ? null : OfferingRefusals.NotAnEditor;
+    }
 }

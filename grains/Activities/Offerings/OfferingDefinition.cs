@@ -72,12 +72,9 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             Statement.Of(
                 $"""
                 INSERT INTO offering_row (id, version, owner, state, members_of, facts, counts, changed, dropped, dropped_until)
-                VALUES ({id}, {applied.Version}, {after.Owner.Value}, {after.State.ToString()}, {MembersOf(
-                    after
-                )}, {JournalJson.Write(after.Facts)},
-                  {JournalJson.Write(after.Counts)}, {after.Changed}, {JournalJson.Write(
-                    after.Dropped
-                )}, {droppedUntil})
+                VALUES ({id}, {applied.Version}, {after.Owner.Value}, {after.State.ToString()}, {MembersOf(after)},
+                  {JournalJson.Write(after.Facts)}, {JournalJson.Write(after.Counts)}, {after.Changed},
+                  {JournalJson.Write(after.Dropped)}, {droppedUntil})
                 ON CONFLICT (id) DO UPDATE SET version = excluded.version, state = excluded.state, members_of = excluded.members_of, facts = excluded.facts,
                 counts = excluded.counts, changed = excluded.changed, dropped = excluded.dropped, dropped_until = excluded.dropped_until
                 """
@@ -106,8 +103,8 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
     }
 
     /// <summary>The networks as one text, in which a query finds each; empty for everybody.</summary>
-    private static string MembersOf(Offering of) =>
-        of.MembersOf.IsEmpty ? "" : $",{string.Join(',', of.MembersOf.Select(it => it.Value))},";
+    private static string MembersOf(Offering offering) =>
+        offering.MembersOf.IsEmpty ? "" : $",{string.Join(',', offering.MembersOf.Select(it => it.Value))},";
 
     /// <summary>What readers are told: everybody, or the members of each network. How many came is not among it.</summary>
     private static IEnumerable<Statement> Change(AppliedEvent<Offering, OfferingEvent> applied)
@@ -142,22 +139,27 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
         }
     }
 
-    private static SearchDocument? SearchDocumentOf(Offering of) =>
-        of is not { State: OfferingState.Published, Facts: { } facts }
-            ? null
-            : new()
-            {
-                Kind = ThingKind.Offering,
-                Texts =
-                [
-                    .. facts.Texts.Select(it => new SearchDocumentText(it.Language, it.Title, Title: null, Text: null)),
-                ],
-                Centres = [of.Owner],
-                Networks = facts.ShownIn ?? [],
-                Topics = facts.Topics,
-                Tags = facts.Tags ?? [],
-                Readers = of.IsPublic
-                    ? [SearchLabels.Public]
-                    : [.. of.MembersOf.Select(SearchLabels.MembersOf), SearchLabels.StaffOf(of.Owner)],
-            };
+    private static SearchDocument? SearchDocumentOf(Offering offering)
+    {
+        if (offering is not { State: OfferingState.Published, Facts: { } facts })
+        {
+            return null;
+        }
+
+        return new()
+        {
+            Kind = ThingKind.Offering,
+            Texts =
+            [
+                .. facts.Texts.Select(it => new SearchDocumentText(it.Language, it.Title, Title: null, Text: null)),
+            ],
+            Centres = [offering.Owner],
+            Networks = facts.ShownIn ?? [],
+            Topics = facts.Topics,
+            Tags = facts.Tags ?? [],
+            Readers = offering.IsPublic
+                ? [SearchLabels.Public]
+                : [.. offering.MembersOf.Select(SearchLabels.MembersOf), SearchLabels.StaffOf(offering.Owner)],
+        };
+    }
 }

@@ -13,6 +13,7 @@ using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Offerings;
 
+/// <summary>Holds something that a centre offers every week: its description, times, state and head counts.</summary>
 [GrainType("offering")]
 internal sealed partial class OfferingGrain(
     IJournal<Offering, OfferingEvent> journal,
@@ -33,67 +34,76 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        if (!(await GrainFactory.CentreQueries.Missing([owner], cancellation)).IsEmpty)
+        var notCentres = await GrainFactory.CentreQueries.Missing([owner], cancellation);
+        var isClosed = notCentres.IsEmpty && await GrainFactory.IsClosed(owner, cancellation);
+        if (Offering.CheckOwner(new(IsCentre: notCentres.IsEmpty, isClosed)) is { } refusal)
         {
-            return CentreRefusals.NotFound;
+            return refusal;
         }
 
-        return await GrainFactory.IsClosed(owner, cancellation)
-            ? CentreRefusals.Closed
-            : await Write(
-                command,
-                owner,
-                facts,
-                (it, hashed) => it.Create(command.By, owner, hashed, publish, Clock.GetUtcNow()),
-                cancellation
-            );
+        return await Write(
+            command,
+            owner,
+            facts,
+            (it, prepared) => it.Create(command.By, owner, prepared, publish, Clock.GetUtcNow()),
+            cancellation
+        );
     }
 
     public async Task<Outcome<OfferingView>> Change(
         Command command,
         OfferingFacts facts,
         CancellationToken cancellation
-    ) =>
-        await Current(cancellation) is not { } current
-            ? OfferingRefusals.NotFound
-            : await Write(
-                command,
-                current.State.Owner,
-                facts,
-                (now, hashed) => now.ChangeSeries(command.By, hashed, Clock.GetUtcNow()),
-                cancellation
-            );
+    )
+    {
+        if (await Current(cancellation) is not { } current)
+        {
+            return OfferingRefusals.NotFound;
+        }
+
+        return await Write(
+            command,
+            current.State.Owner,
+            facts,
+            (it, prepared) => it.ChangeSeries(command.By, prepared, Clock.GetUtcNow()),
+            cancellation
+        );
+    }
 
     public async Task<Outcome<OfferingView>> Correct(
         Command command,
         OfferingFacts facts,
         CancellationToken cancellation
-    ) =>
-        await Current(cancellation) is not { } stored
-            ? OfferingRefusals.NotFound
-            : await Write(
-                command,
-                stored.State.Owner,
-                facts,
-                (it, hashed) => it.Correct(command.By, hashed, Clock.GetUtcNow()),
-                cancellation
-            );
+    )
+    {
+        if (await Current(cancellation) is not { } current)
+        {
+            return OfferingRefusals.NotFound;
+        }
+
+        return await Write(
+            command,
+            current.State.Owner,
+            facts,
+            (it, prepared) => it.Correct(command.By, prepared, Clock.GetUtcNow()),
+            cancellation
+        );
+    }
 
     public async Task<Outcome<OfferingView>> ChangeSeries(
         Command command,
         OfferingFacts facts,
         CancellationToken cancellation
-    ) =>
-        await Seen(command.By, cancellation) is not { } stored
-            ? OfferingRefusals.NotFound
-            : await Change(
-                command,
-                facts with
-                {
-                    Times = facts.Times with { Exceptions = stored.Times.Exceptions },
-                },
-                cancellation
-            );
+    )
+    {
+        if (await VisibleFacts(command.By, cancellation) is not { } stored)
+        {
+            return OfferingRefusals.NotFound;
+        }
+
+        var times = facts.Times with { Exceptions = stored.Times.Exceptions };
+        return await Change(command, facts with { Times = times }, cancellation);
+    }
 
     public async Task<Outcome<OfferingView>> ChangeAndPublish(
         Command command,
@@ -101,52 +111,52 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        if (await Seen(command.By, cancellation) is not { } stored)
+        if (await VisibleFacts(command.By, cancellation) is not { } stored)
         {
             return OfferingRefusals.NotFound;
         }
 
         var owner = Journal.Durable.State.Owner;
         var now = Clock.GetUtcNow();
-        return await GrainFactory.IsClosed(owner, cancellation)
-            ? CentreRefusals.Closed
-            : await Write(
-                command,
-                owner,
-                facts with
-                {
-                    Times = facts.Times with { Exceptions = stored.Times.Exceptions },
-                },
-                (offering, hashed) =>
-                    offering
-                        .ChangeSeries(command.By, hashed, now)
-                        .Then(events => offering.With(events).Move(command.By, OfferingState.Published, now)),
-                cancellation
-            );
+        if (Offering.CheckOwner(await LoadOwner(cancellation)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var changed = facts with { Times = facts.Times with { Exceptions = stored.Times.Exceptions } };
+        return await Write(
+            command,
+            owner,
+            changed,
+            (it, prepared) => it.ChangeAndPublish(command.By, prepared, now),
+            cancellation
+        );
     }
 
-    public async Task<Outcome<OfferingView>> Redact(Command command, string reason, CancellationToken cancellation) =>
-        await Seen(command.By, cancellation) is not { } facts
-            ? OfferingRefusals.NotFound
-            : await Store(
-                command,
-                OfferingFactsFields.All.Erase(facts) with
-                {
-                    Texts = [new("nb", ErasedTexts.Untitled, reason)],
-                },
-                (offering, hashed) =>
-                    offering
-                        .Redact(command.By, hashed, Clock.GetUtcNow())
-                        .Unless(CommandTextFields.RedactionReason.Check(reason)),
-                cancellation
-            );
+    public async Task<Outcome<OfferingView>> Redact(Command command, string reason, CancellationToken cancellation)
+    {
+        if (await VisibleFacts(command.By, cancellation) is not { } facts)
+        {
+            return OfferingRefusals.NotFound;
+        }
+
+        var erased = OfferingFactsFields.All.Erase(facts) with { Texts = [new("nb", ErasedTexts.Untitled, reason)] };
+        var hashed = OfferingTexts.Hashed(erased);
+        return await Store(
+            command,
+            erased,
+            it => it.Redact(command.By, hashed, reason, Clock.GetUtcNow()),
+            cancellation
+        );
+    }
 
     public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)
     {
-        if (await Seen(command.By, cancellation) is { } left)
+        if (await VisibleFacts(command.By, cancellation) is { } left)
         {
             var facts = OfferingTexts.AfterRestore(Journal.Durable.State.Facts!, left);
-            await Store(command, facts, (it, hashed) => it.Erase(hashed, Clock.GetUtcNow()), cancellation);
+            var hashed = OfferingTexts.Hashed(facts);
+            await Store(command, facts, it => it.Erase(hashed, Clock.GetUtcNow()), cancellation);
         }
     }
 
@@ -155,17 +165,26 @@ internal sealed partial class OfferingGrain(
         DateOnly date,
         TimeOfDay time,
         CancellationToken cancellation
-    ) =>
-        await Seen(command.By, cancellation) is not { } facts
-            ? OfferingRefusals.NotFound
-            : await ChangeDate(command, facts.Times.WithTime(date, time), cancellation);
+    )
+    {
+        if (await VisibleFacts(command.By, cancellation) is not { } facts)
+        {
+            return OfferingRefusals.NotFound;
+        }
 
-    public async Task<Outcome<OfferingView>> Move(Command command, OfferingState to, CancellationToken cancellation) =>
-        to == OfferingState.Published
-        && Journal.Durable.State is { Facts: not null, Owner: var owner }
-        && await GrainFactory.IsClosed(owner, cancellation)
-            ? CentreRefusals.Closed
-            : await Record(command, it => it.Move(command.By, to, Clock.GetUtcNow()), cancellation);
+        return await ChangeDate(command, facts.Times.WithTime(date, time), cancellation);
+    }
+
+    public async Task<Outcome<OfferingView>> Move(Command command, OfferingState to, CancellationToken cancellation)
+    {
+        var publishes = to == OfferingState.Published && Journal.Durable.State.Facts is not null;
+        if (publishes && Offering.CheckOwner(await LoadOwner(cancellation)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return await Record(command, it => it.Move(command.By, to, Clock.GetUtcNow()), cancellation);
+    }
 
     public async Task<Outcome<OfferingView>> ChangeDate(
         Command command,
@@ -173,23 +192,24 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        if (await Seen(command.By, cancellation) is not { } facts)
+        if (await VisibleFacts(command.By, cancellation) is not { } facts)
         {
             return OfferingRefusals.NotFound;
         }
 
-        return date.IsClosing && !facts.Times.CanCancel(date.Date)
-            ? OfferingRefusals.NotOnThen
-            : await Write(
-                command,
-                Journal.Durable.State.Owner,
-                facts with
-                {
-                    Times = facts.Times.With(date),
-                },
-                (it, hashed) => it.Change(command.By, hashed, Clock.GetUtcNow()),
-                cancellation
-            );
+        if (Offering.CheckDate(facts.Times, date) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var changed = facts with { Times = facts.Times.With(date) };
+        return await Write(
+            command,
+            Journal.Durable.State.Owner,
+            changed,
+            (it, prepared) => it.ChangeDate(command.By, prepared, Clock.GetUtcNow()),
+            cancellation
+        );
     }
 
     public async Task<Outcome<OfferingView>> GoOn(
@@ -197,17 +217,16 @@ internal sealed partial class OfferingGrain(
         ImmutableArray<DateOnly> days,
         bool goesOn,
         CancellationToken cancellation
-    ) =>
-        await Seen(command.By, cancellation) is not { } facts
-            ? OfferingRefusals.NotFound
-            : await Change(
-                command,
-                facts with
-                {
-                    Times = days.Aggregate(facts.Times, (times, day) => times.GoingOn(day, goesOn)),
-                },
-                cancellation
-            );
+    )
+    {
+        if (await VisibleFacts(command.By, cancellation) is not { } facts)
+        {
+            return OfferingRefusals.NotFound;
+        }
+
+        var changed = facts with { Times = days.Aggregate(facts.Times, (times, day) => times.GoingOn(day, goesOn)) };
+        return await Change(command, changed, cancellation);
+    }
 
     public async Task<Outcome<OfferingView>> Count(
         Command command,
@@ -222,32 +241,37 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     ) => Record(command, it => it.Count(command.By, counts, Today), cancellation);
 
-    public async Task<Outcome<OfferingView>> RestoreDate(
-        Command command,
-        DateOnly date,
-        CancellationToken cancellation
-    ) =>
-        await Seen(command.By, cancellation) is not { } facts
-            ? OfferingRefusals.NotFound
-            : await Write(
-                command,
-                Journal.Durable.State.Owner,
-                facts with
-                {
-                    Times = facts.Times.Without(date),
-                },
-                (it, hashed) => it.Restore(command.By, hashed, date, Clock.GetUtcNow()),
-                cancellation
-            );
+    public async Task<Outcome<OfferingView>> RestoreDate(Command command, DateOnly date, CancellationToken cancellation)
+    {
+        if (await VisibleFacts(command.By, cancellation) is not { } facts)
+        {
+            return OfferingRefusals.NotFound;
+        }
+
+        var restored = facts with { Times = facts.Times.Without(date) };
+        return await Write(
+            command,
+            Journal.Durable.State.Owner,
+            restored,
+            (it, prepared) => it.Restore(command.By, prepared, date, Clock.GetUtcNow()),
+            cancellation
+        );
+    }
 
     public async Task<Outcome<OfferingView>> Check(Command command, CancellationToken cancellation) =>
         await Record(command, it => it.Check(command.By, Today), cancellation);
 
-    public async Task<Outcome<OfferingView>> Get(Caller by, CancellationToken cancellation) =>
-        await Current(cancellation) is { } current
-        && (current.State.IsSeenBy(by) || current.State.IsSeenBy(by, await IsMember(current.State, by, cancellation)))
-            ? await View(current, by, cancellation)
-            : OfferingRefusals.NotFound;
+    public async Task<Outcome<OfferingView>> Get(Caller by, CancellationToken cancellation)
+    {
+        if (await Current(cancellation) is not { } current)
+        {
+            return OfferingRefusals.NotFound;
+        }
+
+        var offering = current.State;
+        var isVisible = offering.IsSeenBy(by) || offering.IsSeenBy(by, await IsMember(offering, by, cancellation));
+        return isVisible ? await View(current, by, cancellation) : OfferingRefusals.NotFound;
+    }
 
     public async Task<bool> HasBeenPublic(CancellationToken cancellation) =>
         await Current(cancellation) is { State.HasBeenPublic: true };
@@ -271,7 +295,7 @@ internal sealed partial class OfferingGrain(
     {
         if (
             change is not { Before: { } before, After: { } after }
-            || await Seen(command.By, cancellation) is not { } facts
+            || await VisibleFacts(command.By, cancellation) is not { } facts
         )
         {
             return;
@@ -280,15 +304,9 @@ internal sealed partial class OfferingGrain(
         var place = OfferingPlaces.Follow(facts.Place, before.AsHouse(), after.AsHouse());
         if (place != facts.Place)
         {
-            await Store(
-                command,
-                facts with
-                {
-                    Place = place,
-                },
-                (it, hashed) => it.Change(command.By, hashed, Clock.GetUtcNow()),
-                cancellation
-            );
+            var moved = facts with { Place = place };
+            var hashed = OfferingTexts.Hashed(moved);
+            await Store(command, moved, it => it.Change(command.By, hashed, Clock.GetUtcNow()), cancellation);
         }
     }
 
@@ -305,15 +323,9 @@ internal sealed partial class OfferingGrain(
         var facts = Journal.Durable.State.Facts!;
         var today = Today;
         var kept = OfferingTexts.In(facts with { Times = facts.Times.KeptOn(today) });
-        await Record(
-            new(Caller.System, $"offering:{IdText}:tidy@{version}", "", version),
-            it => it.Tidy(today),
-            AppendExtras.None with
-            {
-                Personal = [EraseOthers(kept)],
-            },
-            cancellation
-        );
+        Command command = new(Caller.System, $"offering:{IdText}:tidy@{version}", "", version);
+        var extras = AppendExtras.None with { Personal = [EraseOthers(kept)] };
+        await Record(command, it => it.Tidy(today), extras, cancellation);
     }
 
     /// <summary>Checks facts, and stores them.</summary>
@@ -321,7 +333,7 @@ internal sealed partial class OfferingGrain(
         Command command,
         OrganisationId owner,
         OfferingFacts facts,
-        Func<Offering, OfferingFacts, Decision<OfferingEvent>> decide,
+        Func<Offering, PreparedOffering, Decision<OfferingEvent>> decide,
         CancellationToken cancellation
     )
     {
@@ -330,51 +342,56 @@ internal sealed partial class OfferingGrain(
             return wrong;
         }
 
-        var stored = await Seen(command.By, cancellation);
-        var shownIn = facts.ShownIn ?? stored?.ShownIn ?? [];
-        var added = shownIn
+        var context = await LoadContext(command.By, owner, facts, cancellation);
+        var prepared = Offering.Prepare(facts, context, Oslo.DayOf(ClockWatch.TrustedNow));
+        if (!prepared.Succeeded)
+        {
+            return prepared.Refusal;
+        }
+
+        return await Store(command, prepared.Value.Facts, it => decide(it, prepared.Value), cancellation);
+    }
+
+    private async Task<OfferingContext> LoadContext(
+        Caller by,
+        OrganisationId owner,
+        OfferingFacts facts,
+        CancellationToken cancellation
+    )
+    {
+        var stored = await VisibleFacts(by, cancellation);
+        var addedNetworks = (facts.ShownIn ?? stored?.ShownIn ?? [])
             .RemoveRange(stored?.ShownIn ?? [])
             .AddRange((facts.MembersOf ?? []).Except(stored?.MembersOf ?? []));
-        if (!await GrainFactory.MayName(command.By, owner, added, cancellation))
+        if (!await GrainFactory.MayName(by, owner, addedNetworks, cancellation))
         {
-            return OfferingRefusals.NotAMember;
+            return new(stored, MayNameNetworks: false, House: null);
         }
 
-        facts = facts with { ShownIn = shownIn.IsEmpty ? null : shownIn };
-        var sent = facts.Place with { Location = facts.Place.Location ?? stored?.Place.Location };
-        var houses = sent.Location?.Centre is { } centre ? await agenda.Houses([centre.Value], cancellation) : [];
-        var place = OfferingPlaces.Settle(sent, stored?.Place, houses.FirstOrDefault());
-        if (!place.Succeeded)
-        {
-            return place.Refusal;
-        }
-
-        var times = facts.Times.KeptOn(Oslo.DayOf(ClockWatch.TrustedNow));
-        facts = OfferingFactsFields.All.KeepOmitted(facts with { Place = place.Value }, stored) with { Times = times };
-        return await Store(
-            command,
-            facts,
-            (it, hashed) => decide(it, hashed).Unless(OfferingFactsFields.All.Check(facts, stored)),
-            cancellation
-        );
+        var location = facts.Place.Location ?? stored?.Place.Location;
+        var houses = location?.Centre is { } centre ? await agenda.Houses([centre.Value], cancellation) : [];
+        return new(stored, MayNameNetworks: true, houses.FirstOrDefault());
     }
+
+    /// <summary>The owner of an existing offering, which is always a centre.</summary>
+    private async Task<OfferingOwnerContext> LoadOwner(CancellationToken cancellation) =>
+        new(IsCentre: true, await GrainFactory.IsClosed(Journal.Durable.State.Owner, cancellation));
 
     /// <summary>Records facts with their texts, and erases all earlier texts.</summary>
     private async Task<Outcome<OfferingView>> Store(
         Command command,
         OfferingFacts facts,
-        Func<Offering, OfferingFacts, Decision<OfferingEvent>> decide,
+        Func<Offering, Decision<OfferingEvent>> decide,
         CancellationToken cancellation
     )
     {
-        var hashed = OfferingTexts.Hashed(facts);
         var texts = OfferingTexts.Of(facts);
         AppendExtras extras = AppendExtras.None with
         {
             Texts = texts,
             Personal = [EraseOthers(texts.Select(it => it.Hash))],
         };
-        var outcome = await Record(command, it => it.WithNotice(decide(it, hashed)), extras, cancellation);
+        var outcome = await Record(command, it => it.WithNotice(decide(it)), extras, cancellation);
         return await outcome.Then(it => View(it, command.By, cancellation));
     }
 
@@ -382,13 +399,14 @@ internal sealed partial class OfferingGrain(
         Command command,
         Func<Offering, Decision<OfferingEvent>> decide,
         CancellationToken cancellation
-    ) =>
-        await (await Record(command, it => it.WithNotice(decide(it)), AppendExtras.None, cancellation)).Then(it =>
-            View(it, command.By, cancellation)
-        );
+    )
+    {
+        var outcome = await Record(command, it => it.WithNotice(decide(it)), AppendExtras.None, cancellation);
+        return await outcome.Then(it => View(it, command.By, cancellation));
+    }
 
     /// <summary>The current facts with their texts; null if the caller may not see them.</summary>
-    private async Task<OfferingFacts?> Seen(Caller by, CancellationToken cancellation) =>
+    private async Task<OfferingFacts?> VisibleFacts(Caller by, CancellationToken cancellation) =>
         (await Get(by, cancellation)).Value?.Facts;
 
     private async Task<bool> IsMember(Offering offering, Caller by, CancellationToken cancellation) =>
@@ -396,13 +414,13 @@ internal sealed partial class OfferingGrain(
         && by is { Organisation: { } organisation, Role: >= Role.Reader }
         && await GrainFactory.NetworkQueries.IsMember(offering.MembersOf, organisation, cancellation);
 
-    private async Task<OfferingView> View(Versioned<Offering> of, Caller by, CancellationToken cancellation)
+    private async Task<OfferingView> View(Versioned<Offering> current, Caller by, CancellationToken cancellation)
     {
-        var offering = of.State;
+        var offering = current.State;
         var texts = await store.ReadTexts(Journal.Stream, [.. OfferingTexts.In(offering.Facts!)], cancellation);
         return new(
             new(IdText),
-            of.Version,
+            current.Version,
             offering.Owner,
             offering.State,
             OfferingTexts.Whole(offering.Facts!, hash => texts.GetValueOrDefault(hash)),

@@ -6,10 +6,11 @@ using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Offerings;
 
-/// <summary>
+/// <summary>Creates a centre's offerings from a list, and leaves out duplicates.</summary>
+/// <remarks>
 /// Not reentrant: of two colleagues who send the same list, the second must see what the first has added.
 /// It stores nothing, because the offerings themselves say how far an import came.
-/// </summary>
+/// </remarks>
 [GrainType("offering-import")]
 internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOfferingImportGrain
 {

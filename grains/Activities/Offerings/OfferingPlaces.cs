@@ -38,8 +38,8 @@ internal static class OfferingPlaces
     /// <summary>The place after a centre has moved. Without a location, a matching street address means its house.</summary>
     public static OfferingPlace Follow(OfferingPlace place, House before, House after)
     {
-        var isInHouse = place.Location is { } said
-            ? said.Centre == before.Id
+        var isInHouse = place.Location is { } location
+            ? location.Centre == before.Id
             : place.Address is not null && IsIn(before, place);
         return isInHouse ? In(after, place) : place;
     }

@@ -35,9 +35,8 @@ internal sealed class OfferingQueries(
         where.Add(
             $"""
             (o.owner = {where.Value(own)} OR (o.state IN ('Published', 'Paused') AND (o.members_of = '' OR EXISTS (
-              SELECT 1 FROM membership_row r WHERE r.member = {where.Value(
-                reader
-            )} AND r.state = 'active' AND o.members_of LIKE '%,' || r.network || ',%'))))
+              SELECT 1 FROM membership_row r WHERE r.member = {where.Value(reader)}
+                AND r.state = 'active' AND o.members_of LIKE '%,' || r.network || ',%'))))
             """
         );
         var found = await readModel.Query(
@@ -153,18 +152,16 @@ internal sealed class OfferingQueries(
             cancellation
         );
         var known = texts.ToDictionary(it => it.Key, it => it.Text);
-        return
-        [
-            .. stored.Select(it =>
-                it.View with
-                {
-                    Facts = OfferingTexts.Whole(it.View.Facts, hash =>
-                        known.GetValueOrDefault(($"offering/v:{it.View.Id}", hash))
-                    ),
-                    Years = OfferingCounts.Years(it.Counts, Today),
-                    Counts = OfferingCounts.For(by, it.View.Owner, it.Counts),
-                }
-            ),
-        ];
+        var views = stored.Select(offering =>
+            offering.View with
+            {
+                Facts = OfferingTexts.Whole(offering.View.Facts, hash =>
+                    known.GetValueOrDefault(($"offering/v:{offering.View.Id}", hash))
+                ),
+                Years = OfferingCounts.Years(offering.Counts, Today),
+                Counts = OfferingCounts.For(by, offering.View.Owner, offering.Counts),
+            }
+        );
+        return [.. views];
     }
 }

@@ -29,17 +29,11 @@ internal static class OfferingTexts
         ];
 
     /// <summary>The same facts with the hash of each text. That of a title and its description takes the place of the title.</summary>
-    public static OfferingFacts Hashed(OfferingFacts facts) =>
-        lines.Map(
-            facts with
-            {
-                Texts =
-                [
-                    .. facts.Texts.Select(it => it with { Title = WrittenText.Hash(it.Title, it.Body), Body = "" }),
-                ],
-            },
-            it => WrittenText.Hash("", it)
-        );
+    public static OfferingFacts Hashed(OfferingFacts facts)
+    {
+        var texts = facts.Texts.Select(it => it with { Title = WrittenText.Hash(it.Title, it.Body), Body = "" });
+        return lines.Map(facts with { Texts = [.. texts] }, it => WrittenText.Hash("", it));
+    }
 
     public static WeeklyException Hashed(WeeklyException date) =>
         date.Reason is { } reason ? date with { Reason = WrittenText.Hash("", reason) } : date;
@@ -49,24 +43,19 @@ internal static class OfferingTexts
         hashed.Texts.Select(it => it.Title).Concat(lines.Values(hashed)).Distinct();
 
     /// <summary>The facts from an event with their texts. Those that were erased are missing.</summary>
-    public static OfferingFacts Whole(OfferingFacts hashed, Func<string, StoredText?> text) =>
-        lines.Map(
-            hashed with
+    public static OfferingFacts Whole(OfferingFacts hashed, Func<string, StoredText?> text)
+    {
+        var texts =
+            from hashedText in hashed.Texts
+            let stored = text(hashedText.Title)
+            where stored is not null
+            select hashedText with
             {
-                Texts =
-                [
-                    .. from it in hashed.Texts
-                    let stored = text(it.Title)
-                    where stored is not null
-                    select it with
-                    {
-                        Title = stored.Title,
-                        Body = stored.Body,
-                    },
-                ],
-            },
-            it => text(it)?.Body
-        );
+                Title = stored.Title,
+                Body = stored.Body,
+            };
+        return lines.Map(hashed with { Texts = [.. texts] }, it => text(it)?.Body);
+    }
 
     /// <summary>
     /// The facts after a restore has deleted texts. They are known to be outdated, so they count as unchecked: the site asks people
@@ -77,13 +66,16 @@ internal static class OfferingTexts
     public static OfferingFacts AfterRestore(OfferingFacts hashed, OfferingFacts left)
     {
         var hasLostText = In(hashed with { Times = WeeklyTimes.None }).Except(In(Hashed(left))).Any();
-        return !hasLostText
-            ? left
-            : left with
-            {
-                Texts = left.Texts.IsEmpty ? [new("nb", ErasedTexts.Untitled, "")] : left.Texts,
-                Price = hashed.Price is null ? null : left.Price ?? UnknownPrice,
-                Checked = null,
-            };
+        if (!hasLostText)
+        {
+            return left;
+        }
+
+        return left with
+        {
+            Texts = left.Texts.IsEmpty ? [new("nb", ErasedTexts.Untitled, "")] : left.Texts,
+            Price = hashed.Price is null ? null : left.Price ?? UnknownPrice,
+            Checked = null,
+        };
     }
 }

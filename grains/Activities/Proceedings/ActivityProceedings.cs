@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
 using NetworkBackend.Callers;
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 
@@ -72,7 +73,24 @@ internal sealed record ActivityProceedings
     public static Refusal? Unreported(ActivityStanding standing) =>
         standing.IsOrganiser || standing.IsReported ? null : ProceedingsRefusals.NotReported;
 
-    /// <summary>Creates or replaces a text, based on a version of it.</summary>
+    /// <summary>The first rules of <see cref="Write"/>. They also refuse a repeated command, so they precede the decision.</summary>
+    public static Outcome<(Part Part, StoredText Text)> Prepare(
+        ActivityStanding standing,
+        PartId id,
+        PartText text,
+        DateTimeOffset now
+    )
+    {
+        var (part, stored, refusal) = Part.Of(id, text, now);
+        if ((refusal ?? PartTextFields.All.Check(text)) is { } invalid)
+        {
+            return standing.NotArranging ?? invalid;
+        }
+
+        return (part!, stored!);
+    }
+
+    /// <summary>Creates or replaces a text, based on a version of it. <see cref="Prepare"/> has checked the text.</summary>
     /// <param name="standing">The activity's state as the caller sees it.</param>
     /// <param name="basedOn">The version that the edit is based on; 0 for a new text.</param>
     /// <param name="written">The new text.</param>
@@ -122,8 +140,9 @@ internal sealed record ActivityProceedings
         {
             _ when string.IsNullOrWhiteSpace(redaction.Reason) => ProceedingsRefusals.NoReason,
             _ when versions.Count == 0 => ProceedingsRefusals.NoVersion,
-            [] => Decision.AlreadySo,
             _ when left.Any(Stands) => ProceedingsRefusals.TextStillStands,
+            _ when CommandTextFields.RedactionReason.Check(redaction.Reason) is { } tooLong => tooLong,
+            [] => Decision.AlreadySo,
             _ => new PartRedacted(
                 redaction.Part,
                 [.. left.Select(it => it.Version)],

@@ -12,14 +12,15 @@ internal sealed class PartHistory(IReadModel readModel, IEventStore store) : ISi
     private const int TitlesAtOnce = 500;
 
     /// <summary>A text in a given version; null if there is none.</summary>
-    public async Task<Part?> At(ActivityId activity, PartId part, int version, CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"SELECT data FROM proceedings_part WHERE activity = {activity.Value} AND part = {part.Value} AND version = {(long)version}",
-                row => JournalJson.Read<Part>(row.Text("data")),
-                cancellation
-            )
-        ).SingleOrDefault();
+    public async Task<Part?> At(ActivityId activity, PartId part, int version, CancellationToken cancellation)
+    {
+        var parts = await readModel.Query(
+            $"SELECT data FROM proceedings_part WHERE activity = {activity.Value} AND part = {part.Value} AND version = {(long)version}",
+            row => JournalJson.Read<Part>(row.Text("data")),
+            cancellation
+        );
+        return parts.SingleOrDefault();
+    }
 
     /// <summary>All versions of a text, oldest first.</summary>
     public Task<ImmutableArray<Part>> All(ActivityId activity, PartId part, CancellationToken cancellation) =>
@@ -45,11 +46,11 @@ internal sealed class PartHistory(IReadModel readModel, IEventStore store) : ISi
             """,
             row =>
             {
-                var it = JournalJson.Read<Part>(row.Text("data"));
+                var stored = JournalJson.Read<Part>(row.Text("data"));
                 return new PartVersion(
-                    it.Version,
-                    it.Hash,
-                    it.At,
+                    stored.Version,
+                    stored.Hash,
+                    stored.At,
                     row.IdOrNull<PersonId>("person"),
                     row.IdOrNull<OrganisationId>("organisation")
                 );
@@ -60,14 +61,18 @@ internal sealed class PartHistory(IReadModel readModel, IEventStore store) : ISi
     /// <summary>The reasons of erasures, by their hashes.</summary>
     public async Task<ImmutableDictionary<string, string>> Reasons(
         string stream,
-        ImmutableArray<PartRedacted> of,
+        ImmutableArray<PartRedacted> redactions,
         CancellationToken cancellation
-    ) =>
-        of.IsEmpty
-            ? ImmutableDictionary<string, string>.Empty
-            : (
-                await store.ReadTexts(stream, [.. of.Select(it => it.ReasonHash).Distinct()], cancellation)
-            ).ToImmutableDictionary(it => it.Key, it => it.Value.Body);
+    )
+    {
+        if (redactions.IsEmpty)
+        {
+            return ImmutableDictionary<string, string>.Empty;
+        }
+
+        var texts = await store.ReadTexts(stream, [.. redactions.Select(it => it.ReasonHash).Distinct()], cancellation);
+        return texts.ToImmutableDictionary(it => it.Key, it => it.Value.Body);
+    }
 
     /// <summary>The bodies of several texts, by the hash of the stored text.</summary>
     public Task<ImmutableDictionary<string, StoredText>> Texts(
@@ -84,12 +89,11 @@ internal sealed class PartHistory(IReadModel readModel, IEventStore store) : ISi
     )
     {
         Dictionary<string, string> titles = new(StringComparer.Ordinal);
-        foreach (
-            var some in parts.Where(it => it.Title.Length == 0).Select(it => it.Stored).Distinct().Chunk(TitlesAtOnce)
-        )
+        var untitled = parts.Where(it => it.Title.Length == 0).Select(it => it.Stored).Distinct();
+        foreach (var hashes in untitled.Chunk(TitlesAtOnce))
         {
             var found = await readModel.Query(
-                Statements.In("SELECT hash, title FROM content WHERE stream = @p0 AND hash IN", some, stream),
+                Statements.In("SELECT hash, title FROM content WHERE stream = @p0 AND hash IN", hashes, stream),
                 row => (Hash: row.Text("hash"), Title: row.Text("title")),
                 cancellation
             );

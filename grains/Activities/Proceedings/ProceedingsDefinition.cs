@@ -71,23 +71,34 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
     /// <summary>Empty, because the author's organisation always finds its own changes.</summary>
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<ActivityProceedings, ProceedingsEvent> happened) => [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<ActivityProceedings, ProceedingsEvent> happened) =>
-        [
-            .. happened.Change is PartWritten { Part: var part }
-                ?
-                [
-                    Statement.Of(
-                        $"""
-                        INSERT INTO proceedings_part (activity, part, version, data, seq) VALUES ({happened.Id}, {part.Id.Value}, {(long)
-                            part.Version}, {JournalJson.Write(part)}, {EventPosition.OfThisEvent})
-                        """
-                    ),
-                ]
-                : ImmutableArray<Statement>.Empty,
-            .. happened.Change
-                is PartWritten { IsPublic: true, IsUnlisted: false }
-                    or PartRedacted { IsPublic: true, IsUnlisted: false }
-                ? [PublicChanges.Of("proceedings.changed", "proceedings", happened.Id, happened.Version, happened.At)]
-                : ImmutableArray<Statement>.Empty,
-        ];
+    public ImmutableArray<Statement> Rows(AppliedEvent<ActivityProceedings, ProceedingsEvent> happened)
+    {
+        List<Statement> rows = [];
+        if (happened.Change is PartWritten { Part: var part })
+        {
+            var data = JournalJson.Write(part);
+            var insert = Statement.Of(
+                $"""
+                INSERT INTO proceedings_part (activity, part, version, data, seq)
+                VALUES ({happened.Id}, {part.Id.Value}, {(long)part.Version}, {data}, {EventPosition.OfThisEvent})
+                """
+            );
+            rows.Add(insert);
+        }
+
+        var isListed = happened.Change switch
+        {
+            PartWritten written => written.IsPublic && !written.IsUnlisted,
+            PartRedacted redacted => redacted.IsPublic && !redacted.IsUnlisted,
+            _ => false,
+        };
+        if (isListed)
+        {
+            rows.Add(
+                PublicChanges.Of("proceedings.changed", "proceedings", happened.Id, happened.Version, happened.At)
+            );
+        }
+
+        return [.. rows];
+    }
 }

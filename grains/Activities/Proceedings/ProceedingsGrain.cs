@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Callers;
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Proceedings.Reports;
 using NetworkBackend.Shared.Journals;
@@ -9,7 +8,8 @@ using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Proceedings;
 
-/// <summary>Gets the caller's permissions from the activity first. They apply until the request ends.</summary>
+/// <summary>Holds an activity's minutes and group work, with their versions and the participants' agreement.</summary>
+/// <remarks>Gets the caller's permissions from the activity first. They apply until the request ends.</remarks>
 [GrainType("proceedings")]
 internal sealed class ProceedingsGrain(
     IJournal<ActivityProceedings, ProceedingsEvent> journal,
@@ -29,32 +29,28 @@ internal sealed class ProceedingsGrain(
         CancellationToken cancellation
     )
     {
-        var standing = await Standing(command.By, cancellation);
+        var standing = await LoadStanding(command.By, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
         }
 
-        var (written, stored, refusal) = Part.Of(part, text, clock.Now());
-        if ((refusal ?? PartTextFields.All.Check(text)) is { } invalid)
+        var prepared = ActivityProceedings.Prepare(standing.Value, part, text, clock.Now());
+        if (!prepared.Succeeded)
         {
-            return standing.Value.NotArranging ?? invalid;
+            return prepared.Refusal;
         }
 
+        var (written, stored) = prepared.Value;
+        var erasesEarlier = text.ErasesEarlier && basedOn > 0;
+        PartRedaction earlierVersions = new(part, Version: null, ErasedTexts.AfterCorrection);
+        var outcome = erasesEarlier
+            ? await Erase(command, Decide, [stored], standing.Value, earlierVersions, cancellation)
+            : await Record(command, Decide, AppendExtras.None with { Texts = [stored] }, cancellation);
+        return outcome.Select(it => new PartView(it.State.Find(part)!.Titled(stored.Title).Summary, stored.Body));
+
         Decision<ProceedingsEvent> Decide(ActivityProceedings proceedings) =>
-            proceedings.Write(standing.Value, basedOn, written!);
-        var outcome =
-            text.ErasesEarlier && basedOn > 0
-                ? await Erase(
-                    command,
-                    Decide,
-                    [stored!],
-                    standing.Value,
-                    new(part, Version: null, ErasedTexts.AfterCorrection),
-                    cancellation
-                )
-                : await Record(command, Decide, AppendExtras.None with { Texts = [stored!] }, cancellation);
-        return outcome.Select(it => new PartView(it.State.Find(part)!.Titled(stored!.Title).Summary, stored.Body));
+            proceedings.Write(standing.Value, basedOn, written);
     }
 
     public async Task<Outcome<PartView>> Redact(
@@ -63,7 +59,7 @@ internal sealed class ProceedingsGrain(
         CancellationToken cancellation
     )
     {
-        var standing = await Standing(command.By, cancellation);
+        var standing = await LoadStanding(command.By, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
@@ -79,7 +75,7 @@ internal sealed class ProceedingsGrain(
 
     public async Task<Outcome<PartView>> Get(Caller by, PartId part, int? version, CancellationToken cancellation)
     {
-        var standing = await Standing(by, cancellation);
+        var standing = await LoadStanding(by, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
@@ -97,16 +93,16 @@ internal sealed class ProceedingsGrain(
         CancellationToken cancellation
     )
     {
-        var standing = await Standing(by, cancellation);
-        var of = Journal.Durable.State;
-        if ((standing.Refusal ?? of.Seen(part, standing.Value!).Refusal) is { } refusal)
+        var standing = await LoadStanding(by, cancellation);
+        var proceedings = Journal.Durable.State;
+        if ((standing.Refusal ?? proceedings.Seen(part, standing.Value!).Refusal) is { } refusal)
         {
             return refusal;
         }
 
-        var first = of.FirstSeen(of.Find(part)!, standing.Value!);
+        var first = proceedings.FirstSeen(proceedings.Find(part)!, standing.Value!);
         var versions = await history.Versions(Id, part, Math.Max(after, first - 1), limit, cancellation);
-        var reasons = await history.Reasons(Journal.Stream, of.Redactions, cancellation);
+        var reasons = await history.Reasons(Journal.Stream, proceedings.Redactions, cancellation);
 
         // As with updates, only organisers see the authors.
         return versions
@@ -114,7 +110,7 @@ internal sealed class ProceedingsGrain(
                 version with
                 {
                     Person = standing.Value!.IsOrganiser ? version.Person : null,
-                    Redacted = of.RedactionOf(part, version.Number) is { } redaction
+                    Redacted = proceedings.RedactionOf(part, version.Number) is { } redaction
                         ? new(redaction.At, reasons.GetValueOrDefault(redaction.ReasonHash))
                         : null,
                 }
@@ -125,26 +121,37 @@ internal sealed class ProceedingsGrain(
     public async Task<Outcome<ImmutableArray<PartSummary>>> GroupWork(Caller by, CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);
-        var standing = await Standing(by, cancellation);
-        return !standing.Succeeded
-            ? standing.Refusal
-            : (await history.Titled(Journal.Stream, [.. Journal.Durable.State.GroupWork(standing.Value)], cancellation))
-                .Select(it => it.Summary)
-                .ToImmutableArray();
+        var standing = await LoadStanding(by, cancellation);
+        if (!standing.Succeeded)
+        {
+            return standing.Refusal;
+        }
+
+        var parts = Journal.Durable.State.GroupWork(standing.Value);
+        var titled = await history.Titled(Journal.Stream, [.. parts], cancellation);
+        return titled.Select(it => it.Summary).ToImmutableArray();
     }
 
     public async Task<Outcome<MinutesView>> Minutes(Caller by, CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);
-        var standing = await Standing(by, cancellation);
-        return !standing.Succeeded ? standing.Refusal
-            : Journal.Durable.State.Seen(PartId.Minutes, standing.Value).Refusal is { } refusal ? refusal
-            : await View(Journal.Durable.State, standing.Value, cancellation);
+        var standing = await LoadStanding(by, cancellation);
+        if (!standing.Succeeded)
+        {
+            return standing.Refusal;
+        }
+
+        if (Journal.Durable.State.Seen(PartId.Minutes, standing.Value).Refusal is { } refusal)
+        {
+            return refusal;
+        }
+
+        return await View(Journal.Durable.State, standing.Value, cancellation);
     }
 
     public async Task<Outcome<MinutesView>> Agree(Command command, string hash, CancellationToken cancellation)
     {
-        var standing = await Standing(command.By, cancellation);
+        var standing = await LoadStanding(command.By, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
@@ -152,7 +159,7 @@ internal sealed class ProceedingsGrain(
 
         // Recorded anonymously, because taking part is private. The journal holds only the registration's id.
         var outcome = await Record(
-            registrants.Nobodys(command),
+            registrants.Anonymised(command),
             it => it.Agree(command.By, standing.Value, hash),
             AppendExtras.None,
             cancellation
@@ -164,21 +171,25 @@ internal sealed class ProceedingsGrain(
 
     public async Task<Outcome<QuotedPart>> Quote(Caller by, PartId part, int? version, CancellationToken cancellation)
     {
-        var standing = await Standing(by, cancellation);
+        var standing = await LoadStanding(by, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
         }
 
         var (found, refusal) = Journal.Durable.State.Quotable(part, standing.Value);
-        return refusal is not null
-            ? refusal
-            : (await View(found!, version, standing.Value, cancellation)).Select(view => new QuotedPart(
-                new(Id, part, view.Part.Version, view.Part.Hash),
-                view.Part.Title,
-                view.Text,
-                standing.Value.Language
-            ));
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var quoted = await View(found!, version, standing.Value, cancellation);
+        return quoted.Select(view => new QuotedPart(
+            new(Id, part, view.Part.Version, view.Part.Hash),
+            view.Part.Title,
+            view.Text,
+            standing.Value.Language
+        ));
     }
 
     public async Task<Outcome<ActivityFile>> Report(
@@ -187,24 +198,32 @@ internal sealed class ProceedingsGrain(
         CancellationToken cancellation
     )
     {
-        var standing = await Standing(by, cancellation);
-        return !standing.Succeeded ? standing.Refusal
-            : ActivityProceedings.Unreported(standing.Value) is { } refusal ? refusal
-            : await reports.Of(Id, by, Journal.Stream, Journal.Durable.State, format, cancellation);
+        var standing = await LoadStanding(by, cancellation);
+        if (!standing.Succeeded)
+        {
+            return standing.Refusal;
+        }
+
+        if (ActivityProceedings.Unreported(standing.Value) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return await reports.Of(Id, by, Journal.Stream, Journal.Durable.State, format, cancellation);
     }
 
     private async Task<MinutesView> View(
-        ActivityProceedings of,
+        ActivityProceedings proceedings,
         ActivityStanding standing,
         CancellationToken cancellation
     )
     {
-        var minutes = of.Minutes!;
+        var minutes = proceedings.Minutes!;
         return new(
             (await View(minutes, cancellation)).Value!,
-            of.Agreed,
-            of.Agreements.Count - of.Agreed,
-            standing.Seat is { } seat ? of.Agreements.GetValueOrDefault(seat) == minutes.Version : null
+            proceedings.Agreed,
+            proceedings.Agreements.Count - proceedings.Agreed,
+            standing.Seat is { } seat ? proceedings.Agreements.GetValueOrDefault(seat) == minutes.Version : null
         );
     }
 
@@ -216,13 +235,20 @@ internal sealed class ProceedingsGrain(
         CancellationToken cancellation
     )
     {
-        var of = Journal.Durable.State;
-        return version is null || version == newest.Version ? await View(newest, cancellation)
-            : version < of.FirstSeen(newest, standing)
-            || await history.At(Id, newest.Id, version.Value, cancellation) is not { } part
-                ? ProceedingsRefusals.NoVersion
-            : of.RedactionOf(part.Id, part.Version) is not null ? ProceedingsRefusals.Redacted
-            : await View(part, cancellation);
+        var proceedings = Journal.Durable.State;
+        if (version is null || version == newest.Version)
+        {
+            return await View(newest, cancellation);
+        }
+
+        var isHidden = version < proceedings.FirstSeen(newest, standing);
+        if (isHidden || await history.At(Id, newest.Id, version.Value, cancellation) is not { } part)
+        {
+            return ProceedingsRefusals.NoVersion;
+        }
+
+        var isRedacted = proceedings.RedactionOf(part.Id, part.Version) is not null;
+        return isRedacted ? ProceedingsRefusals.Redacted : await View(part, cancellation);
     }
 
     /// <summary>A text can also be erased with another one that said the same.</summary>
@@ -232,7 +258,7 @@ internal sealed class ProceedingsGrain(
     private static ImmutableArray<string> HashesOf(Decision<ProceedingsEvent> decision) =>
         decision.Events is [PartRedacted redacted] ? redacted.Hashes : [];
 
-    private async Task<Outcome<ActivityStanding>> Standing(Caller by, CancellationToken cancellation)
+    private async Task<Outcome<ActivityStanding>> LoadStanding(Caller by, CancellationToken cancellation)
     {
         var standing = await GrainFactory.Activity(Id).Standing(by, cancellation);
         ForgetIfUnknown();
@@ -269,8 +295,7 @@ internal sealed class ProceedingsGrain(
                 : await history.All(Id, redaction.Part, cancellation);
             var decision = events
                 .Aggregate(before, (state, change) => state.With(change))
-                .Redact(standing, redaction, versions, reason.Hash, clock.Now())
-                .Unless(CommandTextFields.RedactionReason.Check(redaction.Reason));
+                .Redact(standing, redaction, versions, reason.Hash, clock.Now());
             return new(decision, new([.. texts, reason], ErasedTexts.Of(Journal.Stream, HashesOf(decision)).Personal));
         }
     }

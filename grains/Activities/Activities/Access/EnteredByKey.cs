@@ -37,14 +37,15 @@ internal static class EnteredByKey
         // Releases before 0.5.0 recorded no key. This reads the whole activity, so only if it matters.
         // The nearest that the event log knows: the same organisation and person, since the key exists. A token has no row, and no beginning.
         var since = rotated.IsEmpty ? DateTimeOffset.UnixEpoch : rotated.Min(it => it.Issued);
+        var organisation = by.Organisation?.Value ?? "";
+        var person = by.Person?.Value ?? "";
         var earlier = registrations.All(it => it.EnteredWith is not null)
             ? []
             : await readModel.Query(
                 $"""
                 SELECT type, payload FROM journal
                 WHERE stream = {activityStream} AND type = 'activity.registered' AND role <> 'none' AND at >= {since} AND payload NOT LIKE '%"enteredWith"%'
-                  AND COALESCE(organisation, '') = {by.Organisation?.Value
-                    ?? ""} AND COALESCE(person, '') = {by.Person?.Value ?? ""}
+                  AND COALESCE(organisation, '') = {organisation} AND COALESCE(person, '') = {person}
                 """,
                 row => EventJson<ActivityEvent>.Read(row.Text("type"), row.Text("payload")),
                 cancellation

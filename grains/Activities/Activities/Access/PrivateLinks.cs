@@ -65,19 +65,22 @@ internal sealed class PrivateLinks(Func<string, string> digest)
             return [];
         }
 
-        return kind == LinkKind.Own
-            ?
+        var person = link.Person?.Value;
+        var salt = link.Salt;
+        if (kind == LinkKind.Own)
+        {
+            return
             [
-                Statement.Of(
-                    $"UPDATE registrant SET link = {link.Person?.Value} WHERE registration = {id} AND link_salt = {link.Salt}"
-                ),
-            ]
-            :
-            [
-                Statement.Of(
-                    $"UPDATE registrant SET seat_link = {link.Person?.Value} WHERE registration = {id} AND seat_salt = {link.Salt}"
-                ),
+                Statement.Of($"UPDATE registrant SET link = {person} WHERE registration = {id} AND link_salt = {salt}"),
             ];
+        }
+
+        return
+        [
+            Statement.Of(
+                $"UPDATE registrant SET seat_link = {person} WHERE registration = {id} AND seat_salt = {salt}"
+            ),
+        ];
     }
 
     /// <summary>Stores other links. Fails if they were replaced since <paramref name="who"/> was read: the caller may have lost its access.</summary>

@@ -19,7 +19,7 @@ internal sealed record Certificate(
 )
 {
     /// <summary>A course on Tuesdays without a programme is not on all days from the first to the last.</summary>
-    private const int MostDays = 31;
+    private const int MaxDays = 31;
 
     /// <summary>The language in which the person signed up; null for that of the activity.</summary>
     public string? Language { get; init; }
@@ -57,23 +57,36 @@ internal sealed record Certificate(
             ? PlainText.OfName(Person)
             : $"{PlainText.OfName(Person)} {Wording.Others(Registration.Party - 1)}";
 
-    private string Days =>
-        Facts.Times is not { Starts: { } starts, Ends: { } ends } ? Facts.Times.Period ?? ""
-        : (Oslo.DayOf(starts), Oslo.DayOf(ends)) is var (first, last) && first == last ? Dates.Day(first)
-        : $"{Dates.Day(first)} – {Dates.Day(last)}";
+    private string Days
+    {
+        get
+        {
+            if (Facts.Times is not { Starts: { } starts, Ends: { } ends })
+            {
+                return Facts.Times.Period ?? "";
+            }
+
+            var first = Oslo.DayOf(starts);
+            var last = Oslo.DayOf(ends);
+            return first == last ? Dates.Day(first) : $"{Dates.Day(first)} – {Dates.Day(last)}";
+        }
+    }
 
     /// <summary>On how many days the person was there, of an activity over several. Attendance without days, from earlier releases, says nothing.</summary>
     private string There =>
         Registration.Days is not { IsEmpty: false } days
         || PlannedDays.Of(Facts.Times, Facts.Programme) is not { IsEmpty: false } all
             ? ""
-            : Wording.DaysOf(days.Length, all.Length <= MostDays ? all.Length : null);
+            : Wording.DaysOf(days.Length, all.Length <= MaxDays ? all.Length : null);
 
     /// <summary>The duration of a one-day activity; for several days, the time covered by the programme.</summary>
     private TimeSpan? Length =>
-        Facts.Times is { Starts: { } starts, Ends: { } ends } && Oslo.DayOf(starts) == Oslo.DayOf(ends) ? ends - starts
-        : Facts.Programme.IsEmpty ? null
-        : Filled(Facts.Programme);
+        Facts.Times switch
+        {
+            { Starts: { } starts, Ends: { } ends } when Oslo.DayOf(starts) == Oslo.DayOf(ends) => ends - starts,
+            _ when Facts.Programme.IsEmpty => null,
+            _ => Filled(Facts.Programme),
+        };
 
     /// <summary>Parallel sessions count once, and only those on days on which the person was there.</summary>
     private TimeSpan Filled(ImmutableArray<ShownSession> programme)

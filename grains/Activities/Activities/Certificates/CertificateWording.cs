@@ -25,10 +25,17 @@ internal sealed class CertificateWording(string language)
             : _say[$"og {number} andre", $"and {number} others"];
 
     /// <summary>A number of days, out of all if their number is known.</summary>
-    public string DaysOf(int there, int? all) =>
-        all is { } days ? _say[$"{there} av {days} dager", $"{there} av {days} dagar", $"{there} of {days} days"]
-        : there == 1 ? _say["1 dag", "1 day"]
-        : _say[$"{there} dager", $"{there} dagar", $"{there} days"];
+    public string DaysOf(int attended, int? all) =>
+        all switch
+        {
+            { } days => _say[
+                $"{attended} av {days} dager",
+                $"{attended} av {days} dagar",
+                $"{attended} of {days} days"
+            ],
+            _ when attended == 1 => _say["1 dag", "1 day"],
+            _ => _say[$"{attended} dager", $"{attended} dagar", $"{attended} days"],
+        };
 
     /// <summary>A duration in hours and minutes.</summary>
     public string Length(int hours, int minutes)
@@ -39,9 +46,12 @@ internal sealed class CertificateWording(string language)
             minutes == 1
                 ? _say["1 minutt", "1 minute"]
                 : _say[$"{minutes} minutter", $"{minutes} minutt", $"{minutes} minutes"];
-        return minutes == 0 ? wholeHours
-            : hours == 0 ? moreMinutes
-            : $"{wholeHours} {_say["og", "and"]} {moreMinutes}";
+        return (hours, minutes) switch
+        {
+            (_, 0) => wholeHours,
+            (0, _) => moreMinutes,
+            _ => $"{wholeHours} {_say["og", "and"]} {moreMinutes}",
+        };
     }
 
     /// <summary>The sentence that confirms attendance, from the person and the activity's title.</summary>

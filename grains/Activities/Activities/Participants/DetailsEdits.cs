@@ -69,7 +69,11 @@ internal static class DetailsEdits
     }
 
     /// <summary>Only the fields that differ from what the organisation sent before, judged by their digests.</summary>
-    public static RegistrantDetails ChangedSince(SentParticipant? before, SentParticipant now, RegistrantDetails sent)
+    public static RegistrantDetails ChangedSince(
+        SentParticipant? before,
+        SentParticipant current,
+        RegistrantDetails sent
+    )
     {
         if (before is null)
         {
@@ -92,7 +96,7 @@ internal static class DetailsEdits
         };
 
         T? IfChanged<T>(Func<SentParticipant, string> digest, T value) =>
-            digest(before) == digest(now) ? default : value;
+            digest(before) == digest(current) ? default : value;
     }
 
     private static string? Apply(string? stored, string? sent) =>

@@ -66,7 +66,7 @@ internal sealed class ParticipantCorrections(
         var isWholePerson = !isOwn && activity.AccessOf(command.By).ReadsParticipants;
         var repeats = activity.State.Seats.RepeatsOf(id).Where(it => isWholePerson || !it.IsConcealed);
         var forget = Registrants.Forget([id, .. repeats.Select(it => it.Id)]);
-        var recorded = isOwn ? registrants.Nobodys(command) : command;
+        var recorded = isOwn ? registrants.Anonymised(command) : command;
         var cancelled = await activity.Record(
             recorded,
             it => it.Cancel(id, isOwn, activity.Now),

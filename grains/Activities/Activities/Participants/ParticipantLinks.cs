@@ -196,7 +196,7 @@ internal sealed class ParticipantLinks(
     {
         var step = registrants.WithoutNames(command) with { Id = $"{command.Id}/link", Expected = null };
         AppendExtras extras = new([], statements) { NeedsNoHistory = true };
-        var outcome = await activity.Record(isOwn ? registrants.Nobodys(step) : step, decide, extras, cancellation);
+        var outcome = await activity.Record(isOwn ? registrants.Anonymised(step) : step, decide, extras, cancellation);
         var isContended = outcome.Refusal?.Code == ActivityRefusals.ComingMeanwhile.Code;
         return isContended ? ActivityRefusals.ComingMeanwhile : outcome;
     }

@@ -170,11 +170,11 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             .Where(it => it.Who is { TakesPart: true })
             .GroupBy(it => it.Organisation, it => it.Who)
             .OrderBy(it => it.Key?.Value, StringComparer.Ordinal)
-            .Select(it => new OriginCount(
-                it.Key,
-                People(it, RegistrationState.Registered, RegistrationState.Attended),
-                People(it, RegistrationState.Waitlisted, RegistrationState.Offered),
-                People(it, RegistrationState.Attended)
+            .Select(origin => new OriginCount(
+                origin.Key,
+                People(origin, RegistrationState.Registered, RegistrationState.Attended),
+                People(origin, RegistrationState.Waitlisted, RegistrationState.Offered),
+                People(origin, RegistrationState.Attended)
             ))
             .ToImmutableArray();
 
@@ -202,12 +202,13 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         }
 
         var first = activity.State.Seats.First(entered.Id);
-        if (
-            !outcome.Succeeded
-            || first is not { State: not RegistrationState.Cancelled }
-            || first.Id == entered.Id
-            || (await lookup.BeforeJoining(by, cancellation)).Contains(first.Id)
-        )
+        if (!outcome.Succeeded || first is not { State: not RegistrationState.Cancelled } || first.Id == entered.Id)
+        {
+            return outcome;
+        }
+
+        var madeBeforeJoining = await lookup.BeforeJoining(by, cancellation);
+        if (madeBeforeJoining.Contains(first.Id))
         {
             return outcome;
         }

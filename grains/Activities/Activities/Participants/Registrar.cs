@@ -1,6 +1,5 @@
 using NetworkBackend.Activities.Access;
 using NetworkBackend.Callers;
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
 using NetworkBackend.Shared.Journals;
@@ -135,7 +134,6 @@ internal sealed class Registrar(
         var who = RegistrantOf(command.By, id, participant);
         var requested = registration with { Person = isForOther ? person : null };
         var code = registrants.Links.FirstCode(id, isForOther ? LinkKind.Seat : LinkKind.Own);
-        var tooLong = registration.Details is { } details ? RegistrantDetailsFields.All.Check(details) : null;
         var registered = await OptimisticWrite.Retry(async () =>
         {
             var all = (await registrants.Of(activity.Id, person, cancellation)).Remove(id);
@@ -148,7 +146,7 @@ internal sealed class Registrar(
             Statement[] mail = getsMail ? [ParticipantMail.Add(id, ParticipantMail.SignedUp, activity.Now)] : [];
             var outcome = await activity.Record(
                 Anonymised(command, participant),
-                it => it.Register(command.By, id, requested, earlier, activity.Now, first).Unless(tooLong),
+                it => it.Register(command.By, id, requested, earlier, activity.Now, first),
                 new([], [Registrants.Remember(activity.Id, who, all.Length), .. mail]) { NeedsNoHistory = true },
                 cancellation
             );
@@ -189,7 +187,7 @@ internal sealed class Registrar(
     private Command Anonymised(Command command, NewParticipant participant) =>
         participant switch
         {
-            { IsForOther: false } => registrants.Nobodys(command),
+            { IsForOther: false } => registrants.Anonymised(command),
             { Registration.Details: not null } => registrants.WithoutNames(command),
             _ => command,
         };
@@ -228,7 +226,7 @@ internal sealed class Registrar(
         }
 
         var isOwn = who is not null && (who.Person == command.By.Person || who.LinkOf(command.By) is not null);
-        var recorded = isOwn ? registrants.Nobodys(command) : command;
+        var recorded = isOwn ? registrants.Anonymised(command) : command;
         var outcome = await activity.Record(recorded, it => decide(it, isOwn), extras, cancellation);
 
         // If this call is lost, the mailer's next round sends the e-mail.

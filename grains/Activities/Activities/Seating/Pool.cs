@@ -12,11 +12,11 @@ internal sealed record Pool
     /// <summary>The key for registrations without a share.</summary>
     private const string Everybody = "";
 
-    private Pool(PoolPlan plan) =>
-        (Plan, Kept) = (
-            plan,
-            plan.Shares.ToImmutableSortedDictionary(it => it.Centre.Value, it => it.Seats, StringComparer.Ordinal)
-        );
+    private Pool(PoolPlan plan)
+    {
+        Plan = plan;
+        Kept = plan.Shares.ToImmutableSortedDictionary(it => it.Centre.Value, it => it.Seats, StringComparer.Ordinal);
+    }
 
     public PoolPlan Plan { get; }
 
@@ -57,7 +57,7 @@ internal sealed record Pool
                     .GroupBy(it => filled.Kept.ContainsKey(it.Share) ? it.Share : Everybody)
                     .ToImmutableSortedDictionary(
                         it => it.Key,
-                        it => it.SelectMany(of => of.Orders).ToImmutableSortedSet(),
+                        it => it.SelectMany(share => share.Orders).ToImmutableSortedSet(),
                         StringComparer.Ordinal
                     ),
             }
@@ -78,8 +78,11 @@ internal sealed record Pool
     public bool IsOverfull => Free(Everybody) < 0;
 
     /// <summary>True if the registration holds common seats, so that taking them back makes room for others.</summary>
-    public bool TakesFromAll(Registration who) =>
-        ShareOf(who) is var share && Held.GetValueOrDefault(share) > Kept.GetValueOrDefault(share);
+    public bool TakesFromAll(Registration who)
+    {
+        var share = ShareOf(who);
+        return Held.GetValueOrDefault(share) > Kept.GetValueOrDefault(share);
+    }
 
     /// <summary>Adds a registration that waits or holds seats. Others do not change the pool.</summary>
     public Pool Enter(Registration who)
@@ -219,22 +222,19 @@ internal sealed record Pool
     /// <summary>Drops the skips that no longer matter: those by registrations that arrived before the first one waiting.</summary>
     private Pool ForgetPasses()
     {
-        var left = Passes
-            .Select(it =>
-                (
-                    it.Key,
-                    Of: FirstOf(it.Key) is { } first
-                        ? it.Value.Where(order => order > first).ToImmutableSortedSet()
-                        : []
-                )
-            )
-            .Where(it => !it.Of.IsEmpty);
-        return Passes.IsEmpty
-            ? this
-            : this with
-            {
-                Passes = left.ToImmutableSortedDictionary(it => it.Key, it => it.Of, StringComparer.Ordinal),
-            };
+        if (Passes.IsEmpty)
+        {
+            return this;
+        }
+
+        var remaining = Passes
+            .Select(it => (it.Key, Orders: After(FirstOf(it.Key), it.Value)))
+            .Where(it => !it.Orders.IsEmpty)
+            .ToImmutableSortedDictionary(it => it.Key, it => it.Orders, StringComparer.Ordinal);
+        return this with { Passes = remaining };
+
+        static ImmutableSortedSet<long> After(long? first, ImmutableSortedSet<long> orders) =>
+            first is null ? [] : orders.Where(order => order > first).ToImmutableSortedSet();
     }
 
     private Queue QueueOf(Registration who) => new(ShareOf(who), who.Party);

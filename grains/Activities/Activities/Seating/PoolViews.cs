@@ -7,13 +7,17 @@ internal static class PoolViews
 {
     private static readonly AttendanceMode[] modes = [AttendanceMode.Physical, AttendanceMode.Digital];
 
-    public static ImmutableArray<PoolView> Of(Activity of) =>
-        [.. modes.Where(mode => of.Seats.Of(mode) is not null).Select(mode => View(of, mode, of.Seats.Of(mode)!))];
+    public static ImmutableArray<PoolView> Of(Activity activity) =>
+        [
+            .. modes
+                .Where(mode => activity.Seats.Of(mode) is not null)
+                .Select(mode => View(activity, mode, activity.Seats.Of(mode)!)),
+        ];
 
     /// <summary>Attendance is the head count, or the recorded attendance if that is higher.</summary>
-    private static PoolView View(Activity of, AttendanceMode mode, Pool pool)
+    private static PoolView View(Activity activity, AttendanceMode mode, Pool pool)
     {
-        var counted = mode == AttendanceMode.Physical ? of.Counted?.Physical : of.Counted?.Digital;
+        var counted = mode == AttendanceMode.Physical ? activity.Counted?.Physical : activity.Counted?.Digital;
         return new(
             Mode: mode,
             Capacity: pool.Plan.Capacity,

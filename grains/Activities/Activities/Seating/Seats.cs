@@ -171,20 +171,15 @@ internal sealed record Seats
     private ImmutableSortedSet<(DateTimeOffset At, long Order)> Remembered(Registration registration) =>
         registration.ForgetAt is { } at ? Forgetting.Remove((at, registration.Order)) : Forgetting;
 
-    private Seats In(AttendanceMode mode, Func<Pool, Pool> change) =>
-        mode == AttendanceMode.Physical
-            ? Physical is { } physical
-                ? this with
-                {
-                    Physical = change(physical),
-                }
-                : this
-            : Digital is { } digital
-                ? this with
-                {
-                    Digital = change(digital),
-                }
-                : this;
+    private Seats In(AttendanceMode mode, Func<Pool, Pool> change)
+    {
+        if (mode == AttendanceMode.Physical)
+        {
+            return Physical is null ? this : this with { Physical = change(Physical) };
+        }
+
+        return Digital is null ? this : this with { Digital = change(Digital) };
+    }
 
     private IEnumerable<Registration> In(AttendanceMode mode) => All.Values.Where(it => it.Mode == mode);
 

@@ -31,7 +31,7 @@ internal sealed record ActivityReport(
     ImmutableDictionary<OrganisationId, string> Names
 )
 {
-    private ReportWording Says => new(Activity.Profile.Language);
+    private ReportWording Wording => new(Activity.Profile.Language);
 
     private Wording Dates => new(Activity.Profile.Language);
 
@@ -42,115 +42,124 @@ internal sealed record ActivityReport(
             Names[Activity.Owner],
             Activity.Ends ?? Activity.Dated,
             [
-                (Says.Kind, Says.KindOf(Activity.Profile.Kind)),
-                (Says.When, When),
+                (Wording.Kind, Wording.KindOf(Activity.Profile.Kind)),
+                (Wording.When, When),
                 (
-                    Says.Where,
+                    Wording.Where,
                     Activity.Format == ActivityFormat.Digital
-                        ? Says.FormatOf(Activity.Format)
-                        : $"{Activity.Profile.Place}{(Activity.Format == ActivityFormat.Hybrid ? $" ({Says.FormatOf(Activity.Format)})" : "")}"
+                        ? Wording.FormatOf(Activity.Format)
+                        : $"{Activity.Profile.Place}{(Activity.Format == ActivityFormat.Hybrid ? $" ({Wording.FormatOf(Activity.Format)})" : "")}"
                 ),
-                (Says.Organisers, Dates.Enumerate([.. Organisers.Select(NameOf)])),
+                (Wording.Organisers, Dates.Enumerate([.. Organisers.Select(NameOf)])),
                 (
-                    Says.Partners,
+                    Wording.Partners,
                     Dates.Enumerate([
-                        .. Activity.ShownPartners().Select(it => $"{NameOf(it.Id)} ({Says.RoleOf(it.Role)})"),
+                        .. Activity.ShownPartners().Select(it => $"{NameOf(it.Id)} ({Wording.RoleOf(it.Role)})"),
                     ])
                 ),
-                (Says.Funding, Says.FundingOf(Activity.Profile.Funding)),
+                (Wording.Funding, Wording.FundingOf(Activity.Profile.Funding)),
             ],
             [.. About(), .. Programme(), .. Attendance(), .. Changes(), .. GroupWork(), .. Minutes(), .. Evaluation()]
         );
 
-    private string When =>
-        Activity is { Starts: { } starts, Ends: { } ends }
-            ? Oslo.DayOf(starts) == Oslo.DayOf(ends)
-                ? $"{Moment(starts)} – {Clock(ends)}"
-                : $"{Moment(starts)} – {Moment(ends)}"
-            : Activity.Period ?? "";
+    private string When
+    {
+        get
+        {
+            if (Activity is not { Starts: { } starts, Ends: { } ends })
+            {
+                return Activity.Period ?? "";
+            }
+
+            var end = Oslo.DayOf(starts) == Oslo.DayOf(ends) ? Clock(ends) : Moment(ends);
+            return $"{Moment(starts)} – {end}";
+        }
+    }
 
     private IEnumerable<Block> About() =>
         Activity.Profile.Summary is { Length: > 0 } summary
-            ? [Title(2, "about", Says.About), .. Passage.Of(summary, 2, "about")]
+            ? [Title(2, "about", Wording.About), .. Passage.Of(summary, 2, "about")]
             : [];
 
-    private IEnumerable<Block> Programme() =>
-        Activity.Programme.IsEmpty
-            ? []
-            :
+    private IEnumerable<Block> Programme()
+    {
+        if (Activity.Programme.IsEmpty)
+        {
+            return [];
+        }
+
+        return
+        [
+            Title(2, "programme", Wording.Programme),
+            Table(
+                Wording.Programme,
+                [Wording.When, Wording.What, Wording.Where, Wording.Who],
+                Activity.Programme.Select(Cells)
+            ),
+        ];
+
+        string[] Cells(ShownSession session) =>
             [
-                Title(2, "programme", Says.Programme),
-                Table(
-                    Says.Programme,
-                    [Says.When, Says.What, Says.Where, Says.Who],
-                    Activity.Programme.Select(session =>
-                        new[]
-                        {
-                            $"{Moment(session.Starts)} – {Clock(session.Ends)}",
-                            session.Title,
-                            Dates.Enumerate([.. new[] { session.Room, session.Track }.OfType<string>()]),
-                            Dates.Enumerate([
-                                .. session.Speakers.Select(who =>
-                                    who.Organisation is { } of ? $"{who.Role} ({NameOf(of)})" : who.Role
-                                ),
-                            ]),
-                        }
-                    )
-                ),
+                $"{Moment(session.Starts)} – {Clock(session.Ends)}",
+                session.Title,
+                Dates.Enumerate([.. new[] { session.Room, session.Track }.OfType<string>()]),
+                Dates.Enumerate([.. session.Speakers.Select(Describe)]),
             ];
+
+        string Describe(ProgrammeSpeaker speaker) =>
+            speaker.Organisation is { } organisation ? $"{speaker.Role} ({NameOf(organisation)})" : speaker.Role;
+    }
 
     /// <summary>Empty if there were no registrations, because the attendance is then unknown.</summary>
-    private IEnumerable<Block> Attendance() =>
-        Activity.Pools.All(it => it.Taken == 0)
-            ? []
-            :
-            [
-                Title(2, "attendance", Says.Attendance),
-                Table(
-                    Says.Attendance,
-                    [Says.How, Says.Seats, Says.Registered, Says.Attended],
-                    Activity.Pools.Select(pool =>
-                        new[]
-                        {
-                            Says.ModeOf(pool.Mode),
-                            pool.Capacity is { } capacity ? Number(capacity) : Says.AsManyAsCame,
-                            Number(pool.Taken),
-                            Number(pool.Attended),
-                        }
-                    )
-                ),
-            ];
+    private IEnumerable<Block> Attendance()
+    {
+        if (Activity.Pools.All(it => it.Taken == 0))
+        {
+            return [];
+        }
 
-    private IEnumerable<Block> Changes() =>
-        Shapes.IsEmpty
-            ? []
-            :
+        var rows = Activity.Pools.Select(Cells);
+        return
+        [
+            Title(2, "attendance", Wording.Attendance),
+            Table(Wording.Attendance, [Wording.How, Wording.Seats, Wording.Registered, Wording.Attended], rows),
+        ];
+
+        string[] Cells(PoolView pool) =>
             [
-                Title(2, "changes", Says.Changes),
-                new Listing(
-                    Ordered: false,
-                    1,
-                    Loose: false,
-                    [
-                        .. Shapes.Select(shape =>
-                            ImmutableArray.Create<Block>(
-                                new Paragraph([
-                                    new Words(
-                                        PlainText.OfName(
-                                            $"{Dates.Day(Oslo.DayOf(shape.At))}: {Says.ShapeOf(shape.To)}. {shape.Reason}"
-                                        )
-                                    ),
-                                ])
-                            )
-                        ),
-                    ]
-                ),
+                Wording.ModeOf(pool.Mode),
+                pool.Capacity is { } capacity ? Number(capacity) : Wording.AsManyAsCame,
+                Number(pool.Taken),
+                Number(pool.Attended),
             ];
+    }
+
+    private IEnumerable<Block> Changes()
+    {
+        if (Shapes.IsEmpty)
+        {
+            return [];
+        }
+
+        return
+        [
+            Title(2, "changes", Wording.Changes),
+            new Listing(Ordered: false, 1, Loose: false, [.. Shapes.Select(ListItem)]),
+        ];
+
+        ImmutableArray<Block> ListItem(PastShape shape)
+        {
+            var text = $"{Dates.Day(Oslo.DayOf(shape.At))}: {Wording.ShapeOf(shape.To)}. {shape.Reason}";
+            return [new Paragraph([new Words(PlainText.OfName(text))])];
+        }
+    }
 
     private IEnumerable<Block> GroupWork()
     {
         var questions = Parts.Where(it => it.Part.Id is { Question: not null, Table: null }).ToArray();
-        return questions.Length == 0 ? [] : [Title(2, "groupwork", Says.GroupWork), .. questions.SelectMany(Question)];
+        return questions.Length == 0
+            ? []
+            : [Title(2, "groupwork", Wording.GroupWork), .. questions.SelectMany(Question)];
     }
 
     private IEnumerable<Block> Question(WrittenPart question)
@@ -172,56 +181,55 @@ internal sealed record ActivityReport(
         ];
     }
 
-    private IEnumerable<Block> Minutes() =>
-        Parts.FirstOrDefault(it => it.Part.Id == PartId.Minutes) is not { } minutes
-            ? []
-            :
-            [
-                Title(2, "minutes", minutes.Part.Title),
-                .. Passage.Of(minutes.Text, 2, "minutes"),
-                .. Agreed > 0 ? new Block[] { new Paragraph([new Words(Says.AgreedBy(Agreed))]) } : [],
-            ];
+    private IEnumerable<Block> Minutes()
+    {
+        if (Parts.FirstOrDefault(it => it.Part.Id == PartId.Minutes) is not { } minutes)
+        {
+            return [];
+        }
 
-    private IEnumerable<Block> Evaluation() =>
-        Results is null
-            ? []
-            :
-            [
-                Title(2, "evaluation", Says.Evaluation),
-                new Paragraph([
-                    new Words(
-                        Results.Answered is { } answered ? Says.AnsweredBy(answered) : Says.TooFew(Results.HiddenBelow)
-                    ),
-                ]),
-                .. Results.Questions.IsEmpty
-                    ? Enumerable.Empty<Block>()
-                    :
-                    [
-                        Table(
-                            Says.Evaluation,
-                            [Says.Question, Says.Answers, Says.Mean, Says.Spread],
-                            Results.Questions.Select(Row)
-                        ),
-                    ],
-            ];
+        Block[] agreement = Agreed > 0 ? [new Paragraph([new Words(Wording.AgreedBy(Agreed))])] : [];
+        return [Title(2, "minutes", minutes.Part.Title), .. Passage.Of(minutes.Text, 2, "minutes"), .. agreement];
+    }
+
+    private IEnumerable<Block> Evaluation()
+    {
+        if (Results is null)
+        {
+            yield break;
+        }
+
+        var summary = Results.Answered is { } answered
+            ? Wording.AnsweredBy(answered)
+            : Wording.TooFew(Results.HiddenBelow);
+        yield return Title(2, "evaluation", Wording.Evaluation);
+        yield return new Paragraph([new Words(summary)]);
+        if (!Results.Questions.IsEmpty)
+        {
+            var rows = Results.Questions.Select(Row);
+            yield return Table(
+                Wording.Evaluation,
+                [Wording.Question, Wording.Answers, Wording.Mean, Wording.Spread],
+                rows
+            );
+        }
+    }
 
     /// <summary>Free-text answers are left out, because they could identify their authors. Only organisers see them.</summary>
-    private string[] Row(QuestionResult result) =>
-        result.Answered is not { } answered
-            ? [result.Question.Text, Says.TooFew(Results!.HiddenBelow), "", ""]
-            :
-            [
-                result.Question.Text,
-                Number(answered),
-                result.Mean is { } mean ? Says.Decimals(mean) : "",
-                string.Join(
-                    ", ",
-                    result.Counts.Select(
-                        (count, i) =>
-                            $"{(result.Question.Kind == QuestionKind.Choice ? result.Question.Options[i] : Number(i + 1))}: {Number(count)}"
-                    )
-                ),
-            ];
+    private string[] Row(QuestionResult result)
+    {
+        var question = result.Question;
+        if (result.Answered is not { } answered)
+        {
+            return [question.Text, Wording.TooFew(Results!.HiddenBelow), "", ""];
+        }
+
+        var mean = result.Mean is { } value ? Wording.Decimals(value) : "";
+        var counts = result.Counts.Select((count, index) => $"{LabelOf(index)}: {Number(count)}");
+        return [question.Text, Number(answered), mean, string.Join(", ", counts)];
+
+        string LabelOf(int index) => question.Kind == QuestionKind.Choice ? question.Options[index] : Number(index + 1);
+    }
 
     private string NameOf(OrganisationId id) => PlainText.OfName(Names[id]);
 

@@ -16,7 +16,7 @@ internal sealed class ActivityReports(IGrainFactory grains, PartHistory history)
         ActivityId id,
         Caller by,
         string stream,
-        ActivityProceedings of,
+        ActivityProceedings proceedings,
         ActivityFileFormat format,
         CancellationToken cancellation
     )
@@ -29,15 +29,15 @@ internal sealed class ActivityReports(IGrainFactory grains, PartHistory history)
 
         var activity = account.Value.Activity;
         var results = await grains.Evaluation(id).Results(by, cancellation);
-        var texts = of.Parts.IsEmpty
+        var texts = proceedings.Parts.IsEmpty
             ? ImmutableDictionary<string, StoredText>.Empty
-            : await history.Texts(stream, of.Parts, cancellation);
+            : await history.Texts(stream, proceedings.Parts, cancellation);
         OrganisationId[] organisers = [activity.Owner, .. activity.Organisers.Accepted];
         ActivityReport report = new(
             activity,
             account.Value.Shapes,
-            [.. of.Parts.Select(it => Written(it, texts.GetValueOrDefault(it.Stored)))],
-            of.Agreed,
+            [.. proceedings.Parts.Select(it => Written(it, texts.GetValueOrDefault(it.Stored)))],
+            proceedings.Agreed,
             results.Value,
             organisers,
             await grains.NamesOfAny(

@@ -9,6 +9,7 @@ namespace NetworkBackend.Tests.Evaluations;
 
 public class AskingAndAnswering
 {
+    private static readonly EvaluationAnswerContext withTicket = new(HasTicket: true);
     private static readonly DateTimeOffset now = Held.Ends;
     private static readonly DateTimeOffset until = now.AddDays(14);
 
@@ -92,7 +93,7 @@ public class AskingAndAnswering
     [Fact]
     public void keeps_what_it_asks_once_somebody_has_answered()
     {
-        var answered = asked.After(it => it.Answer(Participant, null, [new("overall", 4, null)], now));
+        var answered = asked.After(it => it.Answer(Participant, withTicket, [new("overall", 4, null)], now));
         Assert.Equal(
             "evaluation.has_answers",
             Word(answered.Plan(Organiser, 1, plan with { Questions = [Common("overall")] }, "nb", now))
@@ -111,18 +112,15 @@ public class AskingAndAnswering
     public void takes_answers_from_the_beginning_until_it_is_closed()
     {
         ImmutableArray<GivenAnswer> answers = [new("overall", 4, null)];
-        Assert.Equal("evaluation.not_found", Word(Evaluation.None.Answer(Participant, null, answers, now)));
+        Assert.Equal("evaluation.not_found", Word(Evaluation.None.Answer(Participant, withTicket, answers, now)));
         Assert.Equal(
             "evaluation.not_begun",
-            Word(asked.Answer(Participant with { HasBegun = false }, null, answers, now))
+            Word(asked.Answer(Participant with { HasBegun = false }, withTicket, answers, now))
         );
-        Assert.Equal("yes", Word(asked.Answer(Participant, null, answers, until.AddTicks(-1))));
-        Assert.Equal("evaluation.closed", Word(asked.Answer(Participant, null, answers, until)));
-        Assert.Equal("evaluation.closed", Word(Closed(asked).Answer(Participant, null, answers, now)));
-        Assert.Equal(
-            "evaluation.not_participant",
-            Word(asked.Answer(Outsider, EvaluationRefusals.NotThere, answers, now))
-        );
+        Assert.Equal("yes", Word(asked.Answer(Participant, withTicket, answers, until.AddTicks(-1))));
+        Assert.Equal("evaluation.closed", Word(asked.Answer(Participant, withTicket, answers, until)));
+        Assert.Equal("evaluation.closed", Word(Closed(asked).Answer(Participant, withTicket, answers, now)));
+        Assert.Equal("evaluation.not_participant", Word(asked.Answer(Outsider, new(HasTicket: false), answers, now)));
     }
 
     public static TheoryData<string, EvaluationAnswer[]> Answers =>
@@ -149,7 +147,7 @@ public class AskingAndAnswering
             Word(
                 asked.Answer(
                     Participant,
-                    null,
+                    withTicket,
                     [.. answers.Select(it => new GivenAnswer(it.Key, it.Value, it.Text))],
                     now
                 )
@@ -191,7 +189,7 @@ public class AskingAndAnswering
                     new("room", null, $"hash{random.Next(3)}"),
                 ];
                 given.Add(answers);
-                evaluation = evaluation.After(state => state.Answer(Participant, null, answers, now));
+                evaluation = evaluation.After(state => state.Answer(Participant, withTicket, answers, now));
                 Assert.All(evaluation.Questions, question => Assert.Null(evaluation.Shown(question.Key)));
             }
 
@@ -224,12 +222,12 @@ public class AskingAndAnswering
         var four = Enumerable
             .Range(0, 4)
             .Aggregate(asked, (it, i) =>
-                it.After(state => state.Answer(Participant, null, [new("overall", 4, null)], now))
+                it.After(state => state.Answer(Participant, withTicket, [new("overall", 4, null)], now))
             );
         Assert.Null(Closed(four).Shown("overall"));
         Assert.Equal(
             5,
-            Closed(four.After(it => it.Answer(Participant, null, [new("overall", 4, null)], now)))
+            Closed(four.After(it => it.Answer(Participant, withTicket, [new("overall", 4, null)], now)))
                 .Shown("overall")!
                 .Answered
         );
@@ -245,12 +243,12 @@ public class AskingAndAnswering
         var four = Enumerable
             .Range(0, 4)
             .Aggregate(Planned(few), (it, i) =>
-                it.After(state => state.Answer(Participant, null, [new("overall", 4, null)], now))
+                it.After(state => state.Answer(Participant, withTicket, [new("overall", 4, null)], now))
             );
         Assert.Equal("yes", Word(four.Plan(service, 1, plan with { Until = new(until.AddDays(1), null) }, "nb", now)));
         Assert.NotNull(Closed(four).Shown("overall"));
         Assert.Null(four.After(it => it.Close(service)).Shown("overall"));
-        var five = four.After(it => it.Answer(Participant, null, [new("overall", 4, null)], now));
+        var five = four.After(it => it.Answer(Participant, withTicket, [new("overall", 4, null)], now));
         Assert.NotNull(five.After(it => it.Due(service, until)).Shown("overall"));
     }
 
