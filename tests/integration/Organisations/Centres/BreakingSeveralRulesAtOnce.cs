@@ -1,0 +1,185 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Callers;
+using NetworkBackend.Centres;
+using NetworkBackend.Keys;
+using NetworkBackend.Members;
+using NetworkBackend.Networks;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Pictures;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Tests.Centres;
+
+/// <summary>The order of the refusals of organisations, and of their pictures, hours and keys.</summary>
+[Collection("site")]
+[Trait("Size", "rest")]
+public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
+{
+    private static readonly string tooLong = new('x', 5000);
+    private static readonly PictureId unknownPicture = new("pic-doesnotexist");
+
+    private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
+
+    [Fact]
+    public async Task a_centre_checks_picture_caller_lengths_logo_name_and_alternative_text()
+    {
+        OrganisationId id = new(await gateway.Centre());
+        var centre = Grains.Centre(id);
+        var valid = (await centre.Get(default)).Value!.Profile with { Picture = await Upload(id) };
+        Assert.True((await centre.Put(By(id), valid, default)).Succeeded);
+        var renamed = valid with { Name = await TakenName() };
+        var withLogo = renamed with { Logo = unknownPicture };
+
+        await Refuses("centre.no_such_picture", Edit(withLogo with { Picture = unknownPicture }, Role.Reader));
+        await Refuses("centre.not_leader", Edit(withLogo, Role.Reader));
+        await Refuses("text.too_long", Edit(withLogo with { Summary = tooLong }));
+        await Refuses("picture.no_such_logo", Edit(withLogo));
+        await Refuses("member.name_taken", Edit(renamed));
+        await Refuses("text.too_long", Edit(valid));
+
+        Task<Outcome<CentreView>> Edit(CentreProfile profile, Role role = Role.Leader) =>
+            centre.Edit(By(id, role), profile, pictureAlt: tooLong, erasesEarlier: false, default);
+    }
+
+    [Fact]
+    public async Task a_redaction_checks_caller_and_reason_even_with_nothing_to_erase()
+    {
+        OrganisationId id = new(await gateway.Centre());
+
+        await Refuses("centre.not_leader", Grains.Centre(id).Redact(By(id, Role.Reader), tooLong, default));
+        await Refuses("text.too_long", Grains.Centre(id).Redact(By(id), tooLong, default));
+    }
+
+    [Fact]
+    public async Task a_member_checks_site_name_lengths_and_logo()
+    {
+        OrganisationId id = new(await gateway.Member());
+        var member = Grains.Member(id);
+        var withLogo = (await member.Get(default)).Value!.Profile with { Logo = unknownPicture };
+        var withSummary = withLogo with { Summary = tooLong };
+        var renamed = withSummary with { Name = await TakenName() };
+
+        await Refuses("member.site", member.Put(By(id), renamed with { Site = "nowhere" }, default));
+        await Refuses("member.name_taken", member.Put(By(id), renamed, default));
+        await Refuses("text.too_long", member.Put(By(id), withSummary, default));
+        await Refuses("picture.no_such_logo", member.Put(By(id), withLogo, default));
+    }
+
+    [Fact]
+    public async Task a_network_checks_lengths_and_logo_before_a_closed_founder()
+    {
+        var founder = await ClosedCentre();
+        var name = gateway.Name("nettverk");
+        var network = Grains.Network(new(name));
+        NetworkProfile valid = new(NetworkKind.Regional, name, Goals: [], From: null, To: null);
+        var withLogo = valid with { Logo = unknownPicture };
+
+        await Refuses("text.too_long", network.Put(By(founder), withLogo with { Purpose = tooLong }, default));
+        await Refuses("picture.no_such_logo", network.Put(By(founder), withLogo, default));
+        await Refuses("centre.closed", network.Put(By(founder), valid, default));
+    }
+
+    [Fact]
+    public async Task a_membership_checks_a_closed_centre_last()
+    {
+        NetworkId network = new(await gateway.Network());
+        OrganisationId coordinator = new(await gateway.Member());
+        var closed = await ClosedCentre();
+        var membership = Grains.Membership(network, closed);
+        await Grains.Membership(network, coordinator).Sync(BySystem(), "coordinator", since: null, default);
+
+        await Refuses("centre.closed", membership.Apply(By(closed), "member", default));
+        await Refuses("centre.closed", membership.Invite(By(coordinator), "member", default));
+        await Refuses(MembershipRefusals.UnknownRole.Code, membership.Invite(By(coordinator), "king", default));
+        await Refuses(MembershipRefusals.NotFound.Code, membership.ChangeRole(By(coordinator), "member", default));
+        Assert.Equal("centre.closed", (await membership.Sync(By(coordinator), "member", since: null, default)).Code);
+
+        await membership.Invite(BySystem(), "member", default);
+        Assert.True((await membership.Invite(By(coordinator), "member", default)).Succeeded);
+        await Refuses("centre.closed", membership.Accept(By(closed), since: null, default));
+    }
+
+    [Fact]
+    public async Task a_picture_checks_the_caption_last()
+    {
+        OrganisationId id = new(await gateway.Centre());
+        var stored = Grains.Picture(await Upload(id));
+        PictureCaption caption = new(tooLong);
+        PictureFile file = new(Width: 1, Height: 1, Content: [0]);
+
+        await Refuses("picture.exists", stored.Store(By(id), id, caption, [file], default));
+        await Refuses("text.too_long", Grains.Picture(unknownPicture).Store(By(id), id, caption, [file], default));
+        await Refuses("picture.not_editor", stored.Describe(By(id, Role.Reader), caption, default));
+        await Refuses("text.too_long", stored.Describe(By(id), caption, default));
+    }
+
+    [Fact]
+    public async Task opening_hours_check_centre_date_and_lengths()
+    {
+        OrganisationId id = new(await gateway.Centre());
+        CentreHours hours = new(WeeklyTimes.None, Visits.WalkIn, FirstVisit: tooLong);
+        var checkedLater = hours with { Checked = DateOnly.MaxValue };
+
+        await Refuses("centre.not_found", Grains.Hours(new("no-such-centre")).Put(By(id), checkedLater, default));
+        await Refuses("hours.checked_later", Grains.Hours(id).Put(By(id), checkedLater, default));
+        await Refuses("text.too_long", Grains.Hours(id).Put(By(id), hours, default));
+        Assert.Equal("text.too_long", (await Grains.Hours(id).Validate(Caller.System, hours, default))?.Code);
+    }
+
+    [Theory]
+    [InlineData(HelpKind.Centre, "no-such-centre", "help.no_such_centre")]
+    [InlineData(HelpKind.Telephone, "no number", "help.target")]
+    [InlineData(HelpKind.Telephone, "116 123", "text.too_long")]
+    public async Task help_words_check_targets_before_lengths(HelpKind kind, string target, string code)
+    {
+        HelpEntry entry = new(Words: [tooLong], LeadsTo: [new(kind, target, "Hjelp")]);
+
+        await Refuses(code, Grains.HelpWords.Write(BySystem(), [entry], default));
+    }
+
+    [Fact]
+    public async Task a_key_checks_the_length_of_the_label_last()
+    {
+        OrganisationId id = new(await gateway.Centre());
+        var key = Grains.ApiKey(new("key-neverissued"));
+        KeyRequest request = new(tooLong, id, Role.Editor, Person: null, Scopes: [], Expires: null);
+        var forStranger = request with { Person = new("per-doesnotexist") };
+
+        await Refuses(KeyRefusals.BeyondThePerson.Code, key.Issue(By(id), forStranger, default));
+        await Refuses("text.too_long", key.Issue(By(id), request, default));
+    }
+
+    private static async Task Refuses<T>(string code, Task<Outcome<T>> command) =>
+        Assert.Equal(code, (await command).Refusal?.Code);
+
+    private static Command BySystem() => new(Caller.System, $"{Guid.NewGuid():N}", Fingerprint: "");
+
+    private static Command By(OrganisationId organisation, Role role = Role.Leader) =>
+        BySystem() with
+        {
+            By = new(Person: null, organisation, role, Scopes: [], Key: null),
+        };
+
+    private async Task<PictureId> Upload(OrganisationId owner)
+    {
+        PictureId id = new($"pic-{Guid.NewGuid():N}"[..16]);
+        PictureFile file = new(Width: 1, Height: 1, Content: [0]);
+        Assert.True((await Grains.Picture(id).Store(By(owner), owner, new("Huset"), [file], default)).Succeeded);
+        return id;
+    }
+
+    private async Task<string> TakenName()
+    {
+        var network = Grains.Network(new(await gateway.Network()));
+        return (await network.Get(default)).Value!.Profile.Name;
+    }
+
+    private async Task<OrganisationId> ClosedCentre()
+    {
+        OrganisationId id = new(await gateway.Centre());
+        Assert.True((await Grains.Centre(id).Close(BySystem(), successor: null, default)).Succeeded);
+        return id;
+    }
+}
