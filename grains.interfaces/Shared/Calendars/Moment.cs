@@ -22,24 +22,13 @@ public sealed partial record Moment(DateTimeOffset? Instant, DateTime? Local)
             return false;
         }
 
+        var culture = CultureInfo.InvariantCulture;
         var hasOffset = text.EndsWith('Z') || text[11..].AsSpan().IndexOfAny('+', '-') >= 0;
-        if (
-            hasOffset
-            && DateTimeOffset.TryParseExact(
-                text,
-                Forms("K"),
-                CultureInfo.InvariantCulture,
-                DateTimeStyles.None,
-                out var instant
-            )
-        )
+        if (hasOffset && DateTimeOffset.TryParseExact(text, Forms("K"), culture, DateTimeStyles.None, out var instant))
         {
             moment = new(instant.ToUniversalTime().AddTicks(-(instant.Ticks % TimeSpan.TicksPerMicrosecond)), null);
         }
-        else if (
-            !hasOffset
-            && DateTime.TryParseExact(text, Forms(""), CultureInfo.InvariantCulture, DateTimeStyles.None, out var local)
-        )
+        else if (!hasOffset && DateTime.TryParseExact(text, Forms(""), culture, DateTimeStyles.None, out var local))
         {
             moment = new(null, local.AddTicks(-(local.Ticks % TimeSpan.TicksPerMicrosecond)));
         }

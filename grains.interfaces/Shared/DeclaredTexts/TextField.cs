@@ -70,7 +70,11 @@ public sealed class TextField<T> : TextField
         Func<T, ImmutableArray<string>?> read,
         Func<T, Func<ImmutableArray<string>?, ImmutableArray<string>?>, T> change
     )
-        : base(path, declaration, isRequired) => (_read, _change) = (read, change);
+        : base(path, declaration, isRequired)
+    {
+        _read = read;
+        _change = change;
+    }
 
     /// <summary>Its texts: none, one, or those of a list.</summary>
     public ImmutableArray<string> Values(T record) => _read(record) is { IsDefault: false } values ? values : [];

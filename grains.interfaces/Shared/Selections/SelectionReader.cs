@@ -35,7 +35,8 @@ public sealed class SelectionReader
     /// <param name="query">Returns the decoded values of a parameter.</param>
     public SelectionReader(SelectionRules rules, Func<string, IEnumerable<string?>> query)
     {
-        (this.rules, this.query) = (rules, query);
+        this.rules = rules;
+        this.query = query;
         Selection = new()
         {
             Centres = Ids<OrganisationId>("centre"),

@@ -7,6 +7,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Monitoring;
 
+/// <summary>Takes operators' confirmations of the clock and of backups.</summary>
 [GrainType("maintenance"), StatelessWorker, Reentrant]
 internal sealed class MaintenanceGrain(ClockWatch clockWatch, IEventStore store, TimeProvider clock)
     : Grain,

@@ -21,15 +21,20 @@ internal static class SiloLabel
         );
 
     /// <summary>Both are null for the random names of releases before 0.5.0.</summary>
-    public static (string? Version, DateTimeOffset? Started) Read(string? name) =>
-        name?.Split('_') is [var version, var time, _]
-        && DateTimeOffset.TryParseExact(
+    public static (string? Version, DateTimeOffset? Started) Read(string? name)
+    {
+        if (name?.Split('_') is not [var version, var time, _])
+        {
+            return (null, null);
+        }
+
+        var isTime = DateTimeOffset.TryParseExact(
             time,
             Time,
             CultureInfo.InvariantCulture,
             DateTimeStyles.AssumeUniversal,
             out var started
-        )
-            ? (version, started)
-            : (null, null);
+        );
+        return isTime ? (version, started) : (null, null);
+    }
 }

@@ -9,10 +9,11 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Monitoring;
 
-/// <summary>
+/// <summary>Reports the health of the installation.</summary>
+/// <remarks>
 /// It runs on the silo that got the call, and needs neither the grain directory nor the database to start. Reentrant, so that nobody waits behind another
 /// call's time limit; it has no state.
-/// </summary>
+/// </remarks>
 [GrainType("status-queries"), StatelessWorker, Reentrant]
 internal sealed class StatusQueries(
     ClusterCensus census,
@@ -66,13 +67,18 @@ internal sealed class StatusQueries(
         return hasResponded ? failures : [];
     }
 
-    private async Task<(MailState, MailServerTrouble?)> Mail(CancellationToken cancellation) =>
-        !post.IsOpen
-            ? (MailState.Off, null)
-            : await probes.Ask(GrainFactory.Mailer.Trouble, cancellation) switch
-            {
-                (HasResponded: false, _) => (MailState.Unknown, null),
-                (_, { } trouble) => (MailState.Failing, trouble),
-                _ => (MailState.Working, null),
-            };
+    private async Task<(MailState, MailServerTrouble?)> Mail(CancellationToken cancellation)
+    {
+        if (!post.IsOpen)
+        {
+            return (MailState.Off, null);
+        }
+
+        return await probes.Ask(GrainFactory.Mailer.Trouble, cancellation) switch
+        {
+            (HasResponded: false, _) => (MailState.Unknown, null),
+            (_, { } trouble) => (MailState.Failing, trouble),
+            _ => (MailState.Working, null),
+        };
+    }
 }

@@ -53,10 +53,13 @@ internal sealed class KnownContacts(IEnumerable<string> texts, IEnumerable<strin
         return parts is [var mailbox, var domain] && (shared.Contains(mailbox) || _domains.Contains(domain));
     }
 
-    private static string? Domain(string site) =>
-        Uri.TryCreate(site, UriKind.Absolute, out var address) && address.Host is { Length: > 0 } host
-            ? host.StartsWith("www.", StringComparison.OrdinalIgnoreCase)
-                ? host["www.".Length..]
-                : host
-            : null;
+    private static string? Domain(string site)
+    {
+        if (!Uri.TryCreate(site, UriKind.Absolute, out var address) || address.Host is not { Length: > 0 } host)
+        {
+            return null;
+        }
+
+        return host.StartsWith("www.", StringComparison.OrdinalIgnoreCase) ? host["www.".Length..] : host;
+    }
 }

@@ -11,11 +11,12 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.PersonalData;
 
+/// <summary>Searches texts for personal data before they are published.</summary>
 [GrainType("publication-check"), StatelessWorker, Reentrant]
 internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) : Grain, IPublicationCheck
 {
     /// <summary>The maximum number of findings. After these are confirmed, the next check returns the rest.</summary>
-    private const int Most = 200;
+    private const int MaxFindings = 200;
 
     /// <summary>How many of the publisher's latest updates and activities are searched for known contact details.</summary>
     private const int Recent = 100;
@@ -23,18 +24,18 @@ internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) :
     public async Task<ImmutableArray<PublicationFinding>> Find(PublicationTexts texts, CancellationToken cancellation)
     {
         var secret = HMACSHA256.HashData(key.Bytes, Encoding.UTF8.GetBytes($"{texts.Publisher}/publication"));
-        var isPublic = texts
+        var alreadyPublic = texts
             .Public.SelectMany(text => PersonalDataCheck.Passages(text, isNews: true))
             .Select(it => it.What)
             .ToHashSet(StringComparer.Ordinal);
         var found = (
             from text in texts.Texts.Index()
             from passage in PersonalDataCheck.Passages(text.Item, isNews: true)
-            where !isPublic.Contains(passage.What)
-            let it = passage.Passage
+            where !alreadyPublic.Contains(passage.What)
+            let span = passage.Passage
             let id = PersonalDataCheck.IdOf(passage.What, secret)
             where !texts.Confirmed.Contains(id)
-            select (passage.What, Finding: new PublicationFinding(id, it.Kind, text.Index, it.From, it.To))
+            select (passage.What, Finding: new PublicationFinding(id, span.Kind, text.Index, span.From, span.To))
         ).ToList();
         if (found.Any(it => it.Finding.Kind is FindingKind.TelephoneNumber or FindingKind.EmailAddress))
         {
@@ -42,7 +43,7 @@ internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) :
             found.RemoveAll(it => known.Has(it.What));
         }
 
-        return [.. found.Take(Most).Select(it => it.Finding)];
+        return [.. found.Take(MaxFindings).Select(it => it.Finding)];
     }
 
     private async Task<KnownContacts> Known(OrganisationId publisher, CancellationToken cancellation)

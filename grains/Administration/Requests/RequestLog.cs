@@ -1,4 +1,7 @@
 using System.Text.Json.Serialization;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Requests;
 
@@ -18,8 +21,19 @@ internal sealed record DataShown(int Registrations) : RequestEvent;
 /// <inheritdoc cref="DataShown"/>
 internal sealed record DataErased(int Registrations) : RequestEvent;
 
-/// <summary>The stream has no state: nothing is decided on it.</summary>
+/// <summary>The rules for requests about personal data. The stream has no state, and they are checked before any data is read.</summary>
 internal sealed record RequestLog
 {
     public static RequestLog Empty { get; } = new();
+
+    /// <param name="asked">The organisation that got the request; null for the installation.</param>
+    public static Refusal? CheckCaller(Caller by, OrganisationId? asked)
+    {
+        var isAllowed = asked is { } organisation ? by.MayLead(organisation) : by.IsOperator;
+        return isAllowed ? null : RequestRefusals.NotALeader;
+    }
+
+    /// <summary>Only an operator can erase the last leader of an organisation.</summary>
+    public static Refusal? CheckErasure(Caller by, bool isLastLeader) =>
+        isLastLeader && !by.IsOperator ? RequestRefusals.LastLeader : null;
 }

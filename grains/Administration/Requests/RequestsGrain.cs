@@ -7,19 +7,20 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Requests;
 
+/// <summary>Finds, shows and erases a person's data on request, and records that for the audit log.</summary>
 [GrainType("request")]
 internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, StoredPeople people)
     : EventSourcedGrain<RequestLog, RequestEvent>(journal),
         IRequestsGrain
 {
-    private const int Most = 50;
+    private const int MaxResults = 50;
 
     /// <summary>The organisation that was asked; null for the installation.</summary>
     private OrganisationId? Asked => OrganisationId.TryFrom(IdText, out var organisation) ? organisation : null;
 
     public async Task<Outcome<FoundPeople>> Find(Command command, string words, CancellationToken cancellation)
     {
-        if (Refused(command.By) is { } refusal)
+        if (RequestLog.CheckCaller(command.By, Asked) is { } refusal)
         {
             return refusal;
         }
@@ -34,19 +35,19 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         foreach (var group in entries.GroupBy(IdentityOf).OrderBy(it => it.First().Name, StringComparer.CurrentCulture))
         {
             // One more than fits, to know that there are more.
-            if (found.Count <= Most && await Visible(command.By, search, [.. group], cancellation) is { } person)
+            if (found.Count <= MaxResults && await Visible(command.By, search, [.. group], cancellation) is { } person)
             {
                 found.Add(person);
             }
         }
 
         var outcome = await Record(command, _ => new PeopleSearched(found.Count), AppendExtras.None, cancellation);
-        return outcome.Select(_ => new FoundPeople([.. found.Take(Most)], found.Count > Most));
+        return outcome.Select(_ => new FoundPeople([.. found.Take(MaxResults)], found.Count > MaxResults));
     }
 
     public async Task<Outcome<StoredData>> Show(Command command, DataSubject subject, CancellationToken cancellation)
     {
-        if (Refused(command.By) is { } refusal)
+        if (RequestLog.CheckCaller(command.By, Asked) is { } refusal)
         {
             return refusal;
         }
@@ -55,13 +56,13 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
             ? (await GrainFactory.Person(id).Get(command.By, cancellation)).Value
             : null;
         var registrations = await Registrations(command.By, await Complete(subject, cancellation), cancellation);
+        if (person is not null && Asked is { } own)
+        {
+            person = person with { Authorities = [.. person.Authorities.Where(it => it.Organisation == own)] };
+        }
+
         StoredData data = new(
-            person is not null && Asked is { } own
-                ? person with
-                {
-                    Authorities = [.. person.Authorities.Where(it => it.Organisation == own)],
-                }
-                : person,
+            person,
             registrations,
             person is null ? [] : await people.Keys(person.Id, Asked, cancellation),
             person is null ? [] : await people.Addresses(person.Id, Asked, cancellation)
@@ -75,7 +76,9 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
 
     public async Task<Outcome<DataSubject>> Erase(Command command, DataSubject subject, CancellationToken cancellation)
     {
-        if ((Refused(command.By) ?? await RefusedForLeader(command.By, subject.Person, cancellation)) is { } refusal)
+        var refusal = RequestLog.CheckCaller(command.By, Asked)
+            ?? await CheckErasure(command.By, subject.Person, cancellation);
+        if (refusal is not null)
         {
             return refusal;
         }
@@ -110,16 +113,15 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         return outcome.Select(_ => rest);
     }
 
-    private Refusal? Refused(Caller by) =>
-        (Asked is { } organisation ? by.MayLead(organisation) : by.IsOperator) ? null : RequestRefusals.NotALeader;
-
-    private async Task<Refusal?> RefusedForLeader(Caller by, PersonId? person, CancellationToken cancellation) =>
-        person is { } id
-        && Asked is { } organisation
-        && !by.IsOperator
-        && await people.IsLastLeader(id, organisation, cancellation)
-            ? RequestRefusals.LastLeader
-            : null;
+    private async Task<Refusal?> CheckErasure(Caller by, PersonId? person, CancellationToken cancellation)
+    {
+        var isLastLeader =
+            person is { } id
+            && Asked is { } organisation
+            && !by.IsOperator
+            && await people.IsLastLeader(id, organisation, cancellation);
+        return RequestLog.CheckErasure(by, isLastLeader);
+    }
 
     /// <summary>True if the person was erased. A colleague whom others know too stays, with their role.</summary>
     private async Task<bool> Erase(Command command, PersonId id, CancellationToken cancellation)
@@ -166,7 +168,7 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         return [.. found.OrderByDescending(it => it.Activity.Starts)];
     }
 
-    /// <summary>What of somebody the caller may see; null for nothing.</summary>
+    /// <summary>The part of a person's entries that the caller may see; null if there is none.</summary>
     private async Task<FoundPerson?> Visible(
         Caller by,
         SearchedPerson search,
@@ -174,9 +176,9 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         CancellationToken cancellation
     )
     {
-        var registrations = (
-            await Registrations(by, entries.Select(it => it.Registration).OfType<RegistrationPlace>(), cancellation)
-        )
+        var places = entries.Select(it => it.Registration).OfType<RegistrationPlace>();
+        var visible = await Registrations(by, places, cancellation);
+        var registrations = visible
             .Where(it =>
                 it.Registration.Details is { } details && search.Fits(details.Name, details.Email, details.Phone)
             )
@@ -185,26 +187,35 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
             ? (await GrainFactory.Person(id).Get(by, cancellation)).Value
             : null;
         var known = registrations.FirstOrDefault()?.Registration.Details;
-        return (person?.Details?.Name ?? known?.Name) is not { } name
-            ? null
-            : new(
-                name,
-                person?.Details?.Email ?? known?.Email,
-                known?.Phone,
-                new(
-                    person?.Id,
-                    [.. registrations.Select(it => new RegistrationPlace(it.Activity.Id, it.Registration.Id))]
-                )
-            );
+        var name = person?.Details?.Name ?? known?.Name;
+        if (name is null)
+        {
+            return null;
+        }
+
+        var matches = registrations.Select(it => new RegistrationPlace(it.Activity.Id, it.Registration.Id));
+        return new(name, person?.Details?.Email ?? known?.Email, known?.Phone, new(person?.Id, [.. matches]));
     }
 
     /// <summary>
     /// Entries of one human being: with the same account, or with the same name and contact. People of one household can share an address, and entries without
     /// any contact can be of two people with the same name.
     /// </summary>
-    private static string IdentityOf(PersonEntry entry) =>
-        entry.Person?.Value
-        ?? $"{SearchedPerson.Folded(entry.Name ?? "")}\n{(entry.Email?.ToLowerInvariant() ?? (entry.Phone is { } phone ? string.Join(' ', SearchedPerson.NumbersIn(phone)) : entry.Registration?.Id.Value))}";
+    private static string IdentityOf(PersonEntry entry)
+    {
+        if (entry.Person?.Value is { } account)
+        {
+            return account;
+        }
+
+        var contact = entry switch
+        {
+            { Email: { } email } => email.ToLowerInvariant(),
+            { Phone: { } phone } => string.Join(' ', SearchedPerson.NumbersIn(phone)),
+            _ => entry.Registration?.Id.Value,
+        };
+        return $"{SearchedPerson.Folded(entry.Name ?? "")}\n{contact}";
+    }
 
     private static Command Step(Command command, string step) => command with { Id = $"{command.Id}:{step}" };
 }

@@ -45,10 +45,20 @@ internal sealed partial record SearchedPerson
 
     private bool IsContact => email is not null || number is not null;
 
-    public bool Fits(string? name, string? address, string? phone) =>
-        email is not null ? IsSame(address, email)
-        : number is not null ? phone is not null && NumbersIn(phone).Contains(number)
-        : parts.Length > 0 && name is not null && FitsName(name);
+    public bool Fits(string? name, string? address, string? phone)
+    {
+        if (email is not null)
+        {
+            return IsSame(address, email);
+        }
+
+        if (number is not null)
+        {
+            return phone is not null && NumbersIn(phone).Contains(number);
+        }
+
+        return parts.Length > 0 && name is not null && FitsName(name);
+    }
 
     /// <summary>The same text for the same name, whatever its letter case, accents and spaces.</summary>
     public static string Folded(string name)

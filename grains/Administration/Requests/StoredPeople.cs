@@ -88,21 +88,22 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
         Conditions where = new();
         where.Add("p.name IS NOT NULL");
         var own = of is { } organisation ? where.Value(organisation.Value) : null;
-        where.Add(
-            own is null
-                ? null
-                : $"""
+        if (own is not null)
+        {
+            where.Add(
+                $"""
                 (p.id IN (SELECT person FROM authority_row WHERE organisation = {own})
                   OR EXISTS (SELECT 1 FROM journal j WHERE j.stream = 'person/p:' || p.id AND j.version = 1 AND j.organisation = {own}))
                 """
-        );
+            );
+        }
+
+        var onlyOwnAddress = own is null ? "" : $" AND a.organisation = {own}";
         var people = await readModel.Query(
             where.Of(
                 $"""
                 SELECT p.id AS id, p.name AS name, p.email AS email, a.address AS address
-                FROM person p LEFT JOIN {StaffAddresses} a ON a.person = p.id{(
-                    own is null ? "" : $" AND a.organisation = {own}"
-                )} WHERE {where}
+                FROM person p LEFT JOIN {StaffAddresses} a ON a.person = p.id{onlyOwnAddress} WHERE {where}
                 """
             ),
             row =>
@@ -168,18 +169,19 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
         ));
 
     /// <summary>True if the organisation registered the person, nobody else has given them a role, and they have no operator key.</summary>
-    public async Task<bool> IsOnlyOf(PersonId person, OrganisationId organisation, CancellationToken cancellation) =>
-        !(
-            await readModel.Query(
-                $"""
-                SELECT 1 AS one FROM journal j WHERE j.stream = {$"person/p:{person}"} AND j.version = 1 AND j.organisation = {organisation.Value}
-                  AND NOT EXISTS (SELECT 1 FROM authority_row a WHERE a.person = {person.Value} AND a.organisation <> {organisation.Value})
-                  AND NOT EXISTS (SELECT 1 FROM key_row k WHERE k.person = {person.Value} AND k.organisation IS NULL AND k.revoked IS NULL)
-                """,
-                row => row.Long("one"),
-                cancellation
-            )
-        ).IsEmpty;
+    public async Task<bool> IsOnlyOf(PersonId person, OrganisationId organisation, CancellationToken cancellation)
+    {
+        var matches = await readModel.Query(
+            $"""
+            SELECT 1 AS one FROM journal j WHERE j.stream = {$"person/p:{person}"} AND j.version = 1 AND j.organisation = {organisation.Value}
+              AND NOT EXISTS (SELECT 1 FROM authority_row a WHERE a.person = {person.Value} AND a.organisation <> {organisation.Value})
+              AND NOT EXISTS (SELECT 1 FROM key_row k WHERE k.person = {person.Value} AND k.organisation IS NULL AND k.revoked IS NULL)
+            """,
+            row => row.Long("one"),
+            cancellation
+        );
+        return !matches.IsEmpty;
+    }
 
     /// <summary>True if the person is the organisation's only leader.</summary>
     public async Task<bool> IsLastLeader(

@@ -11,6 +11,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Restores;
 
+/// <summary>Lists what staff have to know and do after a restore, and takes their answers.</summary>
 [GrainType("restores"), StatelessWorker, Reentrant]
 internal sealed class RestoresGrain(
     IReadModel readModel,

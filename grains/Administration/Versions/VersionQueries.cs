@@ -12,6 +12,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Versions;
 
+/// <summary>Lists earlier versions of texts and profiles from the event log.</summary>
 [GrainType("version-queries"), StatelessWorker, Reentrant]
 internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IEnumerable<IConcept> concepts)
     : Grain,
@@ -56,22 +57,25 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
     )
     {
         var standing = await GrainFactory.Activity(activity).Standing(by, cancellation);
-        return (standing.Refusal ?? standing.Value!.NotArranging) is { } refusal
-            ? refusal
-            : await Written(
-                $"activity/a:{activity}",
-                ["activity.proposed", "activity.changed"],
-                before,
-                limit,
-                (number, author, type, payload) =>
-                {
-                    var facts = EventJson<ActivityEvent>.Read(type, payload) is ActivityChanged changed
-                        ? changed.Facts
-                        : JournalJson.Read<ActivityProposed>(payload).Facts;
-                    return new ActivityVersion(number, author, facts.Profile, facts.Times.Starts, facts.Programme);
-                },
-                cancellation
-            );
+        if ((standing.Refusal ?? standing.Value!.NotArranging) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return await Written(
+            $"activity/a:{activity}",
+            ["activity.proposed", "activity.changed"],
+            before,
+            limit,
+            (number, author, type, payload) =>
+            {
+                var facts = EventJson<ActivityEvent>.Read(type, payload) is ActivityChanged changed
+                    ? changed.Facts
+                    : JournalJson.Read<ActivityProposed>(payload).Facts;
+                return new ActivityVersion(number, author, facts.Profile, facts.Times.Starts, facts.Programme);
+            },
+            cancellation
+        );
     }
 
     public async Task<Outcome<ImmutableArray<CentreVersion>>> OfCentre(
@@ -80,23 +84,28 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
         long before,
         int limit,
         CancellationToken cancellation
-    ) =>
-        !by.MayEditFor(centre)
-            ? CentreRefusals.NotAnEditor
-            : await Written(
-                $"centre/o:{centre}",
-                ["centre.created", "centre.changed"],
-                before,
-                limit,
-                (number, author, type, payload) =>
-                {
-                    var profile = EventJson<CentreEvent>.Read(type, payload) is CentreChanged changed
-                        ? changed.Profile
-                        : JournalJson.Read<CentreCreated>(payload).Profile;
-                    return new CentreVersion(number, author, string.IsNullOrEmpty(profile?.Name) ? null : profile);
-                },
-                cancellation
-            );
+    )
+    {
+        if (!by.MayEditFor(centre))
+        {
+            return CentreRefusals.NotAnEditor;
+        }
+
+        return await Written(
+            $"centre/o:{centre}",
+            ["centre.created", "centre.changed"],
+            before,
+            limit,
+            (number, author, type, payload) =>
+            {
+                var profile = EventJson<CentreEvent>.Read(type, payload) is CentreChanged changed
+                    ? changed.Profile
+                    : JournalJson.Read<CentreCreated>(payload).Profile;
+                return new CentreVersion(number, author, string.IsNullOrEmpty(profile?.Name) ? null : profile);
+            },
+            cancellation
+        );
+    }
 
     public async Task<Outcome<ImmutableArray<TextVersion>>> OfDraft(
         Caller by,
@@ -107,23 +116,31 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
     )
     {
         var found = await GrainFactory.Update(update).Get(by, cancellation);
-        return !found.Succeeded ? found.Refusal
-            : !by.MayEditFor(found.Value.Owner) ? UpdateRefusals.NotFound
-            : await new TextHistory(readModel, store).Before(
-                $"update/u:{update}",
-                updateTexts,
-                (type, payload) =>
-                    EventJson<UpdateEvent>.Read(type, payload) switch
-                    {
-                        UpdateDrafted drafted => drafted.Said.Texts,
-                        UpdateEdited edited => edited.Said.Texts,
-                        UpdateRevised revised => revised.Said.Texts,
-                        _ => [],
-                    },
-                before,
-                limit,
-                cancellation
-            );
+        if (!found.Succeeded)
+        {
+            return found.Refusal;
+        }
+
+        if (!by.MayEditFor(found.Value.Owner))
+        {
+            return UpdateRefusals.NotFound;
+        }
+
+        return await new TextHistory(readModel, store).Before(
+            $"update/u:{update}",
+            updateTexts,
+            (type, payload) =>
+                EventJson<UpdateEvent>.Read(type, payload) switch
+                {
+                    UpdateDrafted drafted => drafted.Said.Texts,
+                    UpdateEdited edited => edited.Said.Texts,
+                    UpdateRevised revised => revised.Said.Texts,
+                    _ => [],
+                },
+            before,
+            limit,
+            cancellation
+        );
     }
 
     /// <summary>Reads the versions in a stream, newest first, with the texts that stand beside their events.</summary>

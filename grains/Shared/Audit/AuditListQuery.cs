@@ -43,8 +43,8 @@ internal sealed class AuditListQuery
                 $"journal s WHERE s.person = {_where.Value(id.Value)} AND {Between(after, before)}",
                 "position"
             ),
-            { Type: { } it } => (
-                $"journal s WHERE s.type = {_where.Value(it)} AND s.{(it is "feed.entry_pinned" or "feed.entry_unpinned" ? Pins : NoFeeds)} AND {Between(after, before)}",
+            { Type: { } type } => (
+                $"journal s WHERE s.type = {_where.Value(type)} AND s.{(type is "feed.entry_pinned" or "feed.entry_unpinned" ? Pins : NoFeeds)} AND {Between(after, before)}",
                 "position"
             ),
             _ => ($"journal s WHERE {Between(after, before)}", "position"),
@@ -77,9 +77,8 @@ internal sealed class AuditListQuery
                     or { Type: not null, Person: null, Stream: null, Organisation: null };
         Rows = _where.Of(
             $"""
-            SELECT w.position AS position, w.version AS version, w.stream AS stream, w.type AS type, w.payload AS payload, {EventTexts.Of(
-                "w"
-            )} AS texts, w.person AS person,
+            SELECT w.position AS position, w.version AS version, w.stream AS stream, w.type AS type, w.payload AS payload,
+              {EventTexts.Of("w")} AS texts, w.person AS person,
               w.organisation AS organisation, w.role AS role, w.at AS at
             FROM {(isByRow ? $"({window}) a CROSS JOIN journal w" : $"({window}) w")}
             WHERE {_where}

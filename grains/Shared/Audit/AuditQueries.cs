@@ -9,6 +9,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Shared.Audit;
 
+/// <summary>Lists the audit log and verifies the event log.</summary>
 /// <remarks>Not reentrant, so that a silo verifies four slices of the event log at most. It only reads.</remarks>
 [GrainType("audit-queries"), StatelessWorker(4)]
 internal sealed class AuditQueries(
@@ -80,15 +81,14 @@ internal sealed class AuditQueries(
         }
 
         var found = await verification.Verify(name, place, cancellation);
+        if (found.Broken is { Stream: { } broken })
+        {
+            found = found with { Broken = found.Broken with { Stream = ThingOf(broken) } };
+        }
+
         return found with
         {
             From = found.From is { } from ? ThingOf(from) : null,
-            Broken = found.Broken is { Stream: { } broken }
-                ? found.Broken with
-                {
-                    Stream = ThingOf(broken),
-                }
-                : found.Broken,
         };
     }
 

@@ -6,10 +6,8 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Shared.Calendars;
 
-/// <summary>
-/// Activates the grains that have a deadline before the next sweep, so that their timers are on time. Reentrant, so that a second start during a long
-/// sweep does not wait.
-/// </summary>
+/// <summary>Activates the grains that have a deadline before the next sweep, so that their timers are on time.</summary>
+/// <remarks>Reentrant, so that a second start during a long sweep does not wait.</remarks>
 [GrainType("alarm"), Reentrant]
 internal sealed partial class DeadlineGrain(IReadModel readModel, TimeProvider clock, ILogger<DeadlineGrain> log)
     : PollingGrain(clock),

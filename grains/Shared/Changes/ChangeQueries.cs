@@ -4,17 +4,19 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Changes;
 
+/// <summary>Reads the change log.</summary>
 [GrainType("change-queries"), StatelessWorker, Reentrant]
 internal sealed class ChangeQueries(IReadModel readModel) : Grain, IChangeQueries
 {
-    public async Task<long> Last(CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"SELECT seq FROM change ORDER BY seq DESC LIMIT 1",
-                row => row.Long("seq"),
-                cancellation
-            )
-        ).SingleOrDefault();
+    public async Task<long> Last(CancellationToken cancellation)
+    {
+        var newest = await readModel.Query(
+            $"SELECT seq FROM change ORDER BY seq DESC LIMIT 1",
+            row => row.Long("seq"),
+            cancellation
+        );
+        return newest.SingleOrDefault();
+    }
 
     /// <remarks>One look into the index for each type. With <c>IN</c>, the databases would read all changes of these types.</remarks>
     public async Task<long> LastOf(ImmutableArray<string> types, CancellationToken cancellation)

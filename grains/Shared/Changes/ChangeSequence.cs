@@ -32,36 +32,29 @@ internal static class ChangeSequence
             .. selection.MembersOf is { } network ? new[] { network.Value } : [],
         ];
         var table = selection.MembersOf is null ? "change" : "member_change";
-        string[] holes =
+        string[] parameters =
         [
             .. types.Select((_, i) => string.Create(CultureInfo.InvariantCulture, $"@p{values.Length + i}")),
         ];
-        string Of(char row) => selection.MembersOf is null ? "" : $"{row}.network = @p2 AND ";
-        var isOfType = types.Length == 0 ? "TRUE" : Conditions.Residual($"l.type IN ({string.Join(", ", holes)})");
+        string InNetwork(char row) => selection.MembersOf is null ? "" : $"{row}.network = @p2 AND ";
+        var isOfType = types.Length == 0 ? "TRUE" : Conditions.Residual($"l.type IN ({string.Join(", ", parameters)})");
         var latest = !selection.IsCoalesced
             ? ""
             : $"""
                  AND (c.type = 'update.redacted' OR c.seq = (SELECT l.seq FROM {table} l
-                  WHERE {Of('l')}l.resource = c.resource AND l.id = c.id AND l.type <> 'update.redacted' AND {isOfType}
+                  WHERE {InNetwork('l')}l.resource = c.resource AND l.id = c.id
+                    AND l.type <> 'update.redacted' AND {isOfType}
                   ORDER BY l.seq DESC LIMIT 1))
                 """;
         string First(string ofType) =>
-            $"SELECT {Columns} FROM {table} c WHERE {Of('c')}{ofType}c.seq > @p0{latest} ORDER BY c.seq LIMIT @p1";
-        return new(
-            types.Length == 0
-                ? First("")
-                : string.Join(
-                    "\nUNION ALL ",
-                    holes.Select(
-                        (hole, i) =>
-                            string.Create(
-                                CultureInfo.InvariantCulture,
-                                $"SELECT * FROM ({First($"c.type = {hole} AND ")}) AS t{i}"
-                            )
-                    )
-                ),
-            [.. values, .. types]
-        );
+            $"SELECT {Columns} FROM {table} c WHERE {InNetwork('c')}{ofType}c.seq > @p0{latest} ORDER BY c.seq LIMIT @p1";
+        string FirstOfType(string parameter, int i) =>
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"SELECT * FROM ({First($"c.type = {parameter} AND ")}) AS t{i}"
+            );
+        var sql = types.Length == 0 ? First("") : string.Join("\nUNION ALL ", parameters.Select(FirstOfType));
+        return new(sql, [.. values, .. types]);
     }
 
     private static ChangeEntry View(IRow row) =>

@@ -10,6 +10,7 @@ internal interface IExported<TView>
     Task<ExportSlice<TView>> Read(ExportRange range, CancellationToken cancellation);
 }
 
+/// <summary>Reads all public data as of one position in the event log.</summary>
 /// <remarks>Not reentrant, so that a silo holds the histories of four slices at most. It only reads.</remarks>
 [GrainType("export-queries"), StatelessWorker(4)]
 internal sealed class ExportQueries(IServiceProvider services) : Grain, IExportQueries

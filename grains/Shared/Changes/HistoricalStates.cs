@@ -58,32 +58,40 @@ internal sealed class HistoricalStates<TState, TEvent>(
                     ),
                 cancellation
             );
-            foreach (var it in events)
+            foreach (var recorded in events)
             {
-                if (past?.Stream != it.Stream)
+                if (past?.Stream != recorded.Stream)
                 {
                     if (past is { Version: > 0 })
                     {
                         yield return past;
                     }
 
-                    past = new(it.Stream, it.Stream[(kind.Length + 1)..], 0, definition.Empty, definition.Empty, 0);
+                    past = new(
+                        recorded.Stream,
+                        recorded.Stream[(kind.Length + 1)..],
+                        0,
+                        definition.Empty,
+                        definition.Empty,
+                        0
+                    );
                 }
 
-                var now = definition.With(past.Now, EventJson<TEvent>.Read(it.Type, it.Payload));
-                past =
-                    it.Position <= range.Position
-                        ? past with
-                        {
-                            Version = it.Version,
-                            Then = now,
-                            Now = now,
-                            Size = past.Size + it.Payload.Length,
-                        }
-                        : past with
-                        {
-                            Now = now,
-                        };
+                var state = definition.With(past.Now, EventJson<TEvent>.Read(recorded.Type, recorded.Payload));
+                if (recorded.Position <= range.Position)
+                {
+                    past = past with
+                    {
+                        Version = recorded.Version,
+                        Then = state,
+                        Now = state,
+                        Size = past.Size + recorded.Payload.Length,
+                    };
+                }
+                else
+                {
+                    past = past with { Now = state };
+                }
             }
 
             if (events.Length < Page)
@@ -91,7 +99,8 @@ internal sealed class HistoricalStates<TState, TEvent>(
                 break;
             }
 
-            (stream, version) = (events[^1].Stream, events[^1].Version);
+            stream = events[^1].Stream;
+            version = events[^1].Version;
         }
 
         if (past is { Version: > 0 })
@@ -131,7 +140,9 @@ internal sealed class HistoricalStates<TState, TEvent>(
                 return new(items.ToImmutable(), last, IsEnd: false);
             }
 
-            (last, read, size) = (past.Id, read + 1, size + past.Size);
+            last = past.Id;
+            read++;
+            size += past.Size;
             if (isPublic(past.Then) && isPublic(past.Now))
             {
                 var seen = await view(past);

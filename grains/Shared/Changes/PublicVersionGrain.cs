@@ -4,10 +4,11 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Changes;
 
-/// <summary>
+/// <summary>Holds the version of the public data, and tells gateways when their cached responses are outdated.</summary>
+/// <remarks>
 /// Reentrant, because nearly every call waits for another one. No call reads the database, so that cached responses
 /// outlast its outage. It stays in memory, because a new activation does not know the leases of the last one.
-/// </summary>
+/// </remarks>
 [GrainType("public-version"), Reentrant, OnOldestSilo, KeepAlive]
 internal sealed class PublicVersionGrain(
     IReadModel readModel,

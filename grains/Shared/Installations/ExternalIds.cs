@@ -7,10 +7,11 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Shared.Installations;
 
-/// <summary>
+/// <summary>Derives this server's ids from the ids that clients use for their own posts and uploads.</summary>
+/// <remarks>
 /// Ids are salted, because the id of a picture for members is all that protects it. The salt is in the database and not
 /// among the secrets: those can be replaced, which would double every post.
-/// </summary>
+/// </remarks>
 [GrainType("external-ids"), StatelessWorker, Reentrant]
 internal sealed class ExternalIds(IReadModel readModel) : Grain, IExternalIds
 {

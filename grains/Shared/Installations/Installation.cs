@@ -7,6 +7,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Shared.Installations;
 
+/// <summary>Answers questions about the installation as a whole, such as its epoch.</summary>
 [GrainType("installation"), StatelessWorker, Reentrant]
 internal sealed class Installation(IReadModel readModel, LastRestore restore) : Grain, IInstallation
 {
@@ -18,28 +19,33 @@ internal sealed class Installation(IReadModel readModel, LastRestore restore) : 
 
     public Task<DateTimeOffset?> RestoredAt(CancellationToken cancellation) => Task.FromResult(restore.Lost?.Until);
 
-    public async Task<long> Epoch(CancellationToken cancellation) =>
-        long.Parse(
-            (
-                await readModel.Query(
-                    $"SELECT value FROM installation WHERE name = {"epoch"}",
-                    row => row.Text("value"),
-                    cancellation
-                )
-            ).Single(),
-            CultureInfo.InvariantCulture
+    public async Task<long> Epoch(CancellationToken cancellation)
+    {
+        var values = await readModel.Query(
+            $"SELECT value FROM installation WHERE name = {"epoch"}",
+            row => row.Text("value"),
+            cancellation
         );
+        return long.Parse(values.Single(), CultureInfo.InvariantCulture);
+    }
 
-    private async Task<long> Last(Caller by, CancellationToken cancellation) =>
-        by == Caller.Public
-            ? (
-                await readModel.Query(
-                    $"SELECT seq FROM change ORDER BY seq DESC LIMIT 1",
-                    row => row.Long("seq"),
-                    cancellation
-                )
-            ).SingleOrDefault()
-            : (
-                await readModel.Query($"SELECT position FROM journal_head", row => row.Long("position"), cancellation)
-            ).Single();
+    private async Task<long> Last(Caller by, CancellationToken cancellation)
+    {
+        if (by == Caller.Public)
+        {
+            var newest = await readModel.Query(
+                $"SELECT seq FROM change ORDER BY seq DESC LIMIT 1",
+                row => row.Long("seq"),
+                cancellation
+            );
+            return newest.SingleOrDefault();
+        }
+
+        var head = await readModel.Query(
+            $"SELECT position FROM journal_head",
+            row => row.Long("position"),
+            cancellation
+        );
+        return head.Single();
+    }
 }

@@ -79,19 +79,13 @@ internal sealed class Diagnostics : IDisposable
     {
         if (_decisions.Enabled)
         {
-            _decisions.Add(
-                1,
-                new("concept", concept),
-                new(
-                    "outcome",
-                    outcome.Succeeded
-                        ? outcome.Replayed
-                            ? "replayed"
-                            : "done"
-                        : "refused"
-                ),
-                new("code", outcome.Refusal?.Code)
-            );
+            var result = outcome switch
+            {
+                { Succeeded: false } => "refused",
+                { Replayed: true } => "replayed",
+                _ => "done",
+            };
+            _decisions.Add(1, new("concept", concept), new("outcome", result), new("code", outcome.Refusal?.Code));
         }
     }
 

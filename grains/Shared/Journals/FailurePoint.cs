@@ -17,9 +17,9 @@ internal static class FailurePoint
     public static void Reach(string name, bool isMeant = true)
     {
 #if FAILURE_POINTS
-        if (isMeant && plan is { } it && it.Name == name)
+        if (isMeant && plan is { } planned && planned.Name == name)
         {
-            it.Visit();
+            planned.Visit();
         }
 #endif
     }

@@ -43,7 +43,10 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         JournalServices services
     )
     {
-        (_store, _definition, _clock, _diagnostics) = (store, definition, services.Clock, services.Diagnostics);
+        _store = store;
+        _definition = definition;
+        _clock = services.Clock;
+        _diagnostics = services.Diagnostics;
         _snapshots = new(stream, snapshots, definition, services.Log);
         _id = GrainAccess.IdOfStream(stream);
         Stream = stream;
@@ -201,16 +204,16 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
     )
     {
         var before = _decided;
-        var rests = _lastAppend;
+        var previousAppend = _lastAppend;
         var decision = decide(before.State);
         var refusal = decision.Refusal ?? CommonRefusals.IfStale(command, before.Version);
-        var nothing = decision.Events.IsDefaultOrEmpty;
-        if (_loading is null && (refusal is not null || nothing))
+        var hasNoEvents = decision.Events.IsDefaultOrEmpty;
+        if (_loading is null && (refusal is not null || hasNoEvents))
         {
             return null; // the stream was only assumed to be empty, and no event would check that
         }
 
-        if (refusal is not null || (nothing && extras.RememberNothing))
+        if (refusal is not null || (hasNoEvents && extras.RememberNothing))
         {
             if (await _store.FindCommand(command.Id, cancellation) is { } first)
             {
@@ -218,19 +221,26 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             }
 
             // Return a refusal or a no-op only after the state that it was based on is durable.
-            return !await rests ? null
-                : refusal is not null ? refusal
+            if (!await previousAppend)
+            {
+                return null;
+            }
+
+            return refusal is not null
+                ? refusal
                 : new Outcome<Versioned<TState>>(before, Refusal: null, 0, Replayed: false);
         }
 
-        var after = nothing
+        var after = hasNoEvents
             ? before
             : new(decision.Events.Aggregate(before.State, _definition.With), before.Version + decision.Events.Length);
         var request = Request(command, before, decision, extras);
-        var appending = Commit(request, after, rests);
-        if (!nothing)
+        var appending = Commit(request, after, previousAppend);
+        if (!hasNoEvents)
         {
-            (_decided, _lastAppend, _last) = (after, CameThrough(appending), new(command.Id, request.At));
+            _decided = after;
+            _lastAppend = IsAppended(appending);
+            _last = new(command.Id, request.At);
         }
 
         return await appending switch
@@ -253,7 +263,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         return new(after, Refusal: null, position, Replayed: false);
     }
 
-    private async Task<AppendResult> Commit(AppendRequest request, Versioned<TState> after, Task<bool> rests)
+    private async Task<AppendResult> Commit(AppendRequest request, Versioned<TState> after, Task<bool> previousAppend)
     {
         var epoch = _epoch;
         using var append = _diagnostics.Begin(request);
@@ -262,7 +272,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             // Not the caller's token: other decisions may already build on this append.
             var result = await _store.Append(request, CancellationToken.None);
             append.Complete(result);
-            await rests; // process results in the order of the appends
+            await previousAppend; // process results in the order of the appends
             if (result is not AppendResult.Appended)
             {
                 StartOver(epoch);
@@ -288,7 +298,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         }
     }
 
-    private static async Task<bool> CameThrough(Task<AppendResult> appending)
+    private static async Task<bool> IsAppended(Task<AppendResult> appending)
     {
         try
         {
@@ -346,14 +356,14 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         foreach (var change in changes)
         {
             var next = _definition.With(state, change);
-            AppliedEvent<TState, TEvent> happened = new(_id, change, state, next, ++version, at)
+            AppliedEvent<TState, TEvent> applied = new(_id, change, state, next, ++version, at)
             {
                 ServerCommand = command.By.Organisation is null ? command.Id : null,
             };
-            var audit = AuditRows.Of(_definition.Concerned(happened), command.By.Organisation?.Value);
+            var audit = AuditRows.Of(_definition.Concerned(applied), command.By.Organisation?.Value);
             var (payload, taken) = _definition.Texts.Take(EventJson<TEvent>.Write(change));
             texts = taken is null ? texts : texts.Add(taken);
-            events.Add(new(EventJson<TEvent>.NameOf(change), payload, [.. _definition.Rows(happened), .. audit]));
+            events.Add(new(EventJson<TEvent>.NameOf(change), payload, [.. _definition.Rows(applied), .. audit]));
             state = next;
         }
 
@@ -408,11 +418,11 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         await UpToDate(cancellation);
 
         // Without a remembered result the current state is returned, and a long stream is not replayed.
-        var then =
+        var state =
             extras.RememberNothing || extras.NeedsNoHistory
                 ? Durable
                 : new(await StateAt(first.Version, cancellation), first.Version);
-        return new Outcome<Versioned<TState>>(then, Refusal: null, first.Position, Replayed: true);
+        return new Outcome<Versioned<TState>>(state, Refusal: null, first.Position, Replayed: true);
     }
 
     public Task Load(CancellationToken cancellation) => UpToDate(cancellation);
@@ -427,15 +437,8 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         {
             var page = await _store.Read(Stream, state.Version, limit, CancellationToken.None);
             isMore = page.Length == limit;
-            state =
-                isMore && limit == ShortestWithSnapshot && await _snapshots.Read() is { } saved
-                    ? saved
-                    : page.Aggregate(state, (current, recorded) =>
-                        new(
-                            _definition.With(current.State, EventJson<TEvent>.Read(recorded.Type, recorded.Payload)),
-                            recorded.Version
-                        )
-                    );
+            var snapshot = isMore && limit == ShortestWithSnapshot ? await _snapshots.Read() : null;
+            state = snapshot ?? page.Aggregate(state, Apply);
         }
 
         // A message belongs to an event, so that a new stream has none.
@@ -447,5 +450,11 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             Outbox = undelivered.ToImmutableSortedDictionary(it => it.Version, it => it.Message);
             _lastAppend = Task.FromResult(true);
         }
+    }
+
+    private Versioned<TState> Apply(Versioned<TState> current, RecordedEvent recorded)
+    {
+        var change = EventJson<TEvent>.Read(recorded.Type, recorded.Payload);
+        return new(_definition.With(current.State, change), recorded.Version);
     }
 }

@@ -5,7 +5,8 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Shared.Journals;
 
-/// <summary>Delivers forgotten outbox messages every minute. Reentrant, so that a second start during a long sweep does not wait.</summary>
+/// <summary>Delivers forgotten outbox messages every minute.</summary>
+/// <remarks>Reentrant, so that a second start during a long sweep does not wait.</remarks>
 [GrainType("courier"), Reentrant]
 internal sealed partial class OutboxSweeperGrain(IEventStore store, TimeProvider clock, ILogger<OutboxSweeperGrain> log)
     : PollingGrain(clock),

@@ -33,6 +33,9 @@ internal sealed record Statement(string Sql, ImmutableArray<object?> Values, str
     public static Statement Of(FormattableString sql, string? rule = null) =>
         new(Texts.GetValue(sql.Format, _ => Text(sql)), [.. sql.GetArguments()], rule);
 
+    /// <summary>A statement that erases personal data or texts, see <see cref="Erases"/>.</summary>
+    public static Statement Erasing(FormattableString sql) => Of(sql) with { Erases = true };
+
     /// <summary>The SQL of each format string, by reference: those in the code are always the same objects.</summary>
     private static ConditionalWeakTable<string, string> Texts { get; } = [];
 

@@ -40,18 +40,34 @@ internal sealed class CheckedConnections(OutboundOptions options) : ISingleton
         };
 
     /// <summary>This machine's addresses of a name, without asking a name server; empty for other machines, or if nothing may be called.</summary>
-    private IPAddress[] Here(string host) =>
-        !options.CallsItself ? []
-        : host.Equals("localhost", StringComparison.OrdinalIgnoreCase) ? [IPAddress.Loopback]
-        : IPAddress.TryParse(host, out var literal) && IPAddress.IsLoopback(literal) ? [literal]
-        : [];
+    private IPAddress[] LoopbackAddresses(string host)
+    {
+        if (!options.CallsItself)
+        {
+            return [];
+        }
+
+        if (host.Equals("localhost", StringComparison.OrdinalIgnoreCase))
+        {
+            return [IPAddress.Loopback];
+        }
+
+        return IPAddress.TryParse(host, out var literal) && IPAddress.IsLoopback(literal) ? [literal] : [];
+    }
+
+    private async Task<IPAddress[]> AddressesOf(string host, CancellationToken cancellation)
+    {
+        if (options.IsOffline)
+        {
+            return LoopbackAddresses(host);
+        }
+
+        return IPAddress.TryParse(host, out var literal) ? [literal] : await Resolve(host, cancellation);
+    }
 
     private async Task<Stream> Connect(DnsEndPoint to, CancellationToken cancellation)
     {
-        IPAddress[] named =
-            options.IsOffline ? Here(to.Host)
-            : IPAddress.TryParse(to.Host, out var literal) ? [literal]
-            : await Resolve(to.Host, cancellation);
+        var named = await AddressesOf(to.Host, cancellation);
         IPAddress[] addresses = [.. named.Where(Admits)];
         if (addresses.Length == 0)
         {

@@ -39,7 +39,8 @@ internal sealed class HostLimiter(TimeProvider clock) : ISingleton
         Slot slot = new(this, name, host);
         try
         {
-            if (Wait(host) is var wait && wait > TimeSpan.Zero)
+            var wait = Wait(host);
+            if (wait > TimeSpan.Zero)
             {
                 await Task.Delay(wait, clock, cancellation); // the minimum interval between requests to a host; ends with it, or when the caller gives up
             }

@@ -18,10 +18,15 @@ internal static class HttpStatusMeaning
         };
 
     /// <summary>The pause, limited to a day; null if it is not positive.</summary>
-    public static TimeSpan? Bounded(TimeSpan time) =>
-        time <= TimeSpan.Zero ? null
-        : time < LongestRest ? time
-        : LongestRest;
+    public static TimeSpan? Bounded(TimeSpan time)
+    {
+        if (time <= TimeSpan.Zero)
+        {
+            return null;
+        }
+
+        return time < LongestRest ? time : LongestRest;
+    }
 
     /// <summary>True if the other server or the network caused the exception, not this server.</summary>
     public static bool IsTheirs(Exception e, CancellationToken cancellation) =>

@@ -28,17 +28,24 @@ internal static class PublicAddresses
     private static readonly IPNetwork sixToFour = IPNetwork.Parse("2002::/16");
 
     /// <summary>True for a public address. An IPv6 address that contains an IPv4 address is judged by that.</summary>
-    public static bool IsPublic(IPAddress address) =>
-        address.AddressFamily == AddressFamily.InterNetwork
-            ? !inside.Any(it => it.BaseAddress.AddressFamily == AddressFamily.InterNetwork && it.Contains(address))
-        : Carried(address) is { } within ? IsPublic(within)
-        : !inside.Any(it => it.BaseAddress.AddressFamily == AddressFamily.InterNetworkV6 && it.Contains(address));
+    public static bool IsPublic(IPAddress address)
+    {
+        if (address.AddressFamily != AddressFamily.InterNetwork && EmbeddedIPv4(address) is { } embedded)
+        {
+            return IsPublic(embedded);
+        }
 
-    private static IPAddress? Carried(IPAddress address)
+        return !inside.Any(it => it.BaseAddress.AddressFamily == address.AddressFamily && it.Contains(address));
+    }
+
+    private static IPAddress? EmbeddedIPv4(IPAddress address)
     {
         var bytes = address.GetAddressBytes();
-        return address.IsIPv4MappedToIPv6 || translated.Contains(address) ? new(bytes.AsSpan(12, 4))
-            : sixToFour.Contains(address) ? new(bytes.AsSpan(2, 4))
-            : null;
+        if (address.IsIPv4MappedToIPv6 || translated.Contains(address))
+        {
+            return new(bytes.AsSpan(12, 4));
+        }
+
+        return sixToFour.Contains(address) ? new(bytes.AsSpan(2, 4)) : null;
     }
 }

@@ -104,12 +104,16 @@ internal sealed class RemovalLog<TState, TEvent>(
         var (change, left) = edited.Empty(state, texts, removal.Subject, context.Now);
         var task = edited.AddTask(state, context, removal.Subject);
         var replaced = await ErasedTexts.Replaced(journal, [change], _ => true, cancellation);
-        var erasure = replaced.IsEmpty
-            ? new AppendExtras(left, [ErasedTexts.EraseOthers(stream, left.Select(it => it.Hash))])
-            : ErasedTexts.Of(stream, replaced) with
-            {
-                Remaining = [EventJson<TEvent>.Write(change)],
-            };
+        AppendExtras erasure;
+        if (replaced.IsEmpty)
+        {
+            erasure = new AppendExtras(left, [ErasedTexts.EraseOthers(stream, left.Select(it => it.Hash))]);
+        }
+        else
+        {
+            erasure = ErasedTexts.Of(stream, replaced) with { Remaining = [EventJson<TEvent>.Write(change)] };
+        }
+
         ImmutableArray<TEvent> events = [change, .. edited.Redaction(replaced)];
         return new(events, erasure with { Personal = RemovalRows.Unlogged(erasure.Personal).Add(task) });
     }

@@ -25,32 +25,37 @@ internal static class RemovalRows
     }
 
     /// <summary>The same statements, but a restore does not repeat their erasures. These still leave the database's files.</summary>
-    public static ImmutableArray<Statement> Unlogged(ImmutableArray<Statement> statements) =>
-        statements.IsEmpty
-            ? []
-            :
-            [
-                Statement.Of(
-                    $"""
-                    INSERT INTO installation (name, value) SELECT {Mark}, CAST(COALESCE(MAX(number), 0) AS TEXT) FROM erasure
-                    WHERE TRUE ON CONFLICT (name) DO UPDATE SET value = excluded.value
-                    """
-                ),
-                .. statements,
-                Statement.Of(
-                    $"""
-                    UPDATE erasure SET unlogged = number
-                    WHERE number > (SELECT CAST(value AS BIGINT) FROM installation WHERE name = {Mark})
-                    """
-                ),
-            ];
+    public static ImmutableArray<Statement> Unlogged(ImmutableArray<Statement> statements)
+    {
+        if (statements.IsEmpty)
+        {
+            return [];
+        }
+
+        return
+        [
+            Statement.Of(
+                $"""
+                INSERT INTO installation (name, value) SELECT {Mark}, CAST(COALESCE(MAX(number), 0) AS TEXT) FROM erasure
+                WHERE TRUE ON CONFLICT (name) DO UPDATE SET value = excluded.value
+                """
+            ),
+            .. statements,
+            Statement.Of(
+                $"""
+                UPDATE erasure SET unlogged = number
+                WHERE number > (SELECT CAST(value AS BIGINT) FROM installation WHERE name = {Mark})
+                """
+            ),
+        ];
+    }
 
     /// <summary>Gives staff something to look at. Without an organisation, it is for the editors of the whole site.</summary>
     public static Statement AddTask(OrganisationId? organisation, string type, string stream, string detail) =>
         Statement.Of(
             $"""
-            INSERT INTO restore_task (organisation, type, stream, detail) VALUES ({organisation?.Value
-                ?? ""}, {type}, {stream}, {detail})
+            INSERT INTO restore_task (organisation, type, stream, detail)
+            VALUES ({organisation?.Value ?? ""}, {type}, {stream}, {detail})
             ON CONFLICT DO NOTHING
             """
         );

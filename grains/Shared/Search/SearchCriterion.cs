@@ -61,17 +61,28 @@ internal sealed record SearchCriterion(
         };
 
     /// <summary>Matches the exact word or one of its other forms.</summary>
-    public Clause InAnyForm(char where, char form) =>
-        Forms.IsEmpty && Parts.IsEmpty
-            ? AsItStands(where)
-            : new Clause.Any([
-                AsItStands(where),
-                .. Words is [var word] && !IsBeginning
-                    ? WordForms.Spellings(word).Select(it => new Clause.Term(SearchTerms.Term(where, it)))
-                    : [],
-                .. Forms.Order(StringComparer.Ordinal).Select(it => new Clause.Term(SearchTerms.Term(form, it))),
-                .. Parts.IsEmpty ? [] : new[] { new Clause.All([.. Parts.Select(it => it.InAnyForm(where, form))]) },
-            ]);
+    public Clause InAnyForm(char where, char form)
+    {
+        if (Forms.IsEmpty && Parts.IsEmpty)
+        {
+            return AsItStands(where);
+        }
+
+        List<Clause> alternatives = [AsItStands(where)];
+        if (Words is [var word] && !IsBeginning)
+        {
+            alternatives.AddRange(WordForms.Spellings(word).Select(it => new Clause.Term(SearchTerms.Term(where, it))));
+        }
+
+        var forms = Forms.Order(StringComparer.Ordinal);
+        alternatives.AddRange(forms.Select(it => new Clause.Term(SearchTerms.Term(form, it))));
+        if (!Parts.IsEmpty)
+        {
+            alternatives.Add(new Clause.All([.. Parts.Select(it => it.InAnyForm(where, form))]));
+        }
+
+        return new Clause.Any([.. alternatives]);
+    }
 
     private static SearchCriterion One(FoundWord word, string text, ImmutableArray<SearchCriterion> parts)
     {

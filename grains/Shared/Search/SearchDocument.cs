@@ -55,16 +55,18 @@ internal sealed record SearchDocument
             return [];
         }
 
-        return
-        [
-            .. before is null
-                ? []
-                : new[]
-                {
-                    Statement.Of($"DELETE FROM search_document WHERE kind = {before.Kind.Word()} AND id = {id}"),
-                },
-            .. after is null ? [] : new[] { after.Insert(stream, id) },
-        ];
+        List<Statement> rows = [];
+        if (before is not null)
+        {
+            rows.Add(Statement.Of($"DELETE FROM search_document WHERE kind = {before.Kind.Word()} AND id = {id}"));
+        }
+
+        if (after is not null)
+        {
+            rows.Add(after.Insert(stream, id));
+        }
+
+        return rows;
     }
 
     /// <summary>

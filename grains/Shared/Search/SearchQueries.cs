@@ -11,6 +11,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Shared.Search;
 
+/// <summary>Runs full-text searches.</summary>
 /// <remarks>Not reentrant, so that eight searches at most take connections and memory in a silo. It only reads.</remarks>
 [GrainType("search-queries"), StatelessWorker(8)]
 internal sealed class SearchQueries(
@@ -176,12 +177,16 @@ internal sealed class SearchQueries(
     {
         var texts = row
             .Texts.Select(documentText =>
-                documentText.Hash is null
-                    ? (documentText.Language, Title: documentText.Title!, Text: documentText.Text!)
-                : kept.TryGetValue((StreamOf(row), documentText.Hash), out var text)
+            {
+                if (documentText.Hash is null)
+                {
+                    return (documentText.Language, Title: documentText.Title!, Text: documentText.Text!);
+                }
+
+                return kept.TryGetValue((StreamOf(row), documentText.Hash), out var text)
                     ? (documentText.Language, text.Title, Text: WrittenText.Plain(text.Text).Trim())
-                : (documentText.Language, Title: "", Text: "")
-            )
+                    : (documentText.Language, Title: "", Text: "");
+            })
             .ToArray();
         var (shown, title, body) = texts is [var only]
             ? only

@@ -19,9 +19,9 @@ internal static class TextsByLanguage
         ImmutableDictionary<string, StoredText> texts
     ) =>
         [
-            .. from it in hashes
-            let text = texts.GetValueOrDefault(it.Hash)
+            .. from entry in hashes
+            let text = texts.GetValueOrDefault(entry.Hash)
             where text is not null
-            select new UpdateText(it.Language, text.Title, text.Body),
+            select new UpdateText(entry.Language, text.Title, text.Body),
         ];
 }

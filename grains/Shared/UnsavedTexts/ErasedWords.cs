@@ -25,8 +25,11 @@ internal sealed partial class ErasedWords
     }
 
     /// <summary>For an earlier erasure, whose <see cref="Marks"/> can only be recognised.</summary>
-    public ErasedWords(Func<string, bool> hasMark, IEnumerable<string> remaining) =>
-        (_remaining, _hasMark) = (KeysOf(remaining), hasMark);
+    public ErasedWords(Func<string, bool> hasMark, IEnumerable<string> remaining)
+    {
+        _remaining = KeysOf(remaining);
+        _hasMark = hasMark;
+    }
 
     /// <summary>The names and pairs of words by which a copy is known.</summary>
     public IReadOnlySet<string> Marks { get; } = new HashSet<string>();

@@ -25,10 +25,7 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
     private static readonly TimeSpan kept = TimeSpan.FromDays(7);
 
     public static Statement ForgetOld(DateTimeOffset now) =>
-        Statement.Of($"DELETE FROM recent_erasure WHERE at < {now - kept}") with
-        {
-            Erases = true,
-        };
+        Statement.Erasing($"DELETE FROM recent_erasure WHERE at < {now - kept}");
 
     /// <summary>The statements for the transaction that erases these texts.</summary>
     public ImmutableArray<Statement> Remember(string stream, IEnumerable<string> erased, ErasedWords words)
@@ -46,9 +43,8 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
             Statement.Of(
                 $"""
                 INSERT INTO recent_erasure (item, id, stream, at, bases, marks)
-                VALUES ({StreamTexts.FormsOf(stream).Item}, {id}, {stream}, {clock.GetUtcNow()}, {Sorted(
-                    BasesOf(erased)
-                )}, {Sorted(words.Marks)})
+                VALUES ({StreamTexts.FormsOf(stream).Item}, {id}, {stream}, {clock.GetUtcNow()},
+                  {Sorted(BasesOf(erased))}, {Sorted(words.Marks)})
                 """
             ),
         ];

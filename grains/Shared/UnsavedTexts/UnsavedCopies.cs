@@ -50,17 +50,13 @@ internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent)
             .. from form in forms
             let fields = form.Fields.Select(words.RemoveFromField).ToArray()
             where words.RemoveFrom(form.Title) != form.Title || !fields.SequenceEqual(form.Fields)
-            select Statement.Of(
+            select Statement.Erasing(
                 $"""
-                UPDATE unsaved_text SET title = {words.RemoveFromTitle(form.Title)}, fields = {JsonSerializer.Serialize(
-                    fields
-                )}
+                UPDATE unsaved_text SET title = {words.RemoveFromTitle(form.Title)},
+                  fields = {JsonSerializer.Serialize(fields)}
                 WHERE owner = {form.Owner} AND form = {form.Form} AND number = {form.Number} AND fields <> '[]'
                 """
-            ) with
-            {
-                Erases = true,
-            },
+            ),
         ];
     }
 

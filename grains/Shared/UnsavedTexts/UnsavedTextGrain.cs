@@ -8,6 +8,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.UnsavedTexts;
 
+/// <summary>Keeps the texts that staff have typed into forms but not yet saved.</summary>
 [GrainType("unsaved-texts"), StatelessWorker, Reentrant]
 internal sealed class UnsavedTextGrain(
     IReadModel readModel,
@@ -47,16 +48,23 @@ internal sealed class UnsavedTextGrain(
         OrganisationId? organisation,
         TypedForm of,
         CancellationToken cancellation
-    ) => OwnerOf(by, organisation) is not { } owner ? null : (
-                await readModel.Query(
-                    $"""
-                    SELECT form, number, page, title, version, at, ended, finished, organisation, fields FROM unsaved_text
-                    WHERE owner = {owner} AND form = {of.Form} AND number = {of.Number} AND NOT ended
-                    """,
-                    Read,
-                    cancellation
-                )
-            ).FirstOrDefault().Text;
+    )
+    {
+        if (OwnerOf(by, organisation) is not { } owner)
+        {
+            return null;
+        }
+
+        var rows = await readModel.Query(
+            $"""
+            SELECT form, number, page, title, version, at, ended, finished, organisation, fields FROM unsaved_text
+            WHERE owner = {owner} AND form = {of.Form} AND number = {of.Number} AND NOT ended
+            """,
+            Read,
+            cancellation
+        );
+        return rows.FirstOrDefault().Text;
+    }
 
     public async Task<bool> Keep(
         Caller by,
@@ -103,8 +111,8 @@ internal sealed class UnsavedTextGrain(
             SELECT {owner}, {form}, {number}, {by.Person?.Value}, {organisation?.Value}, {text.Page}, {text.Title}, {fields}, {text.Version}, {now},
               FALSE, FALSE, {string.Join(' ', erasures)}
             WHERE NOT EXISTS (
-              SELECT 1 FROM person p WHERE p.id = {by.Person?.Value
-                ?? ""} AND (p.name IS NULL OR (NOT {by.IsOperator} AND NOT EXISTS (
+              SELECT 1 FROM person p WHERE p.id = {by.Person?.Value ?? ""}
+              AND (p.name IS NULL OR (NOT {by.IsOperator} AND NOT EXISTS (
                 SELECT 1 FROM authority_row a WHERE a.person = p.id AND a.organisation = {organisation?.Value ?? ""}))))
             ON CONFLICT (owner, form, number) DO UPDATE
             SET page = excluded.page, title = excluded.title, fields = excluded.fields, version = excluded.version, at = excluded.at,
@@ -112,7 +120,7 @@ internal sealed class UnsavedTextGrain(
             WHERE NOT unsaved_text.ended AND unsaved_text.version < excluded.version
             """
         );
-        await store.Write([keep, .. Without(owner, form, continued)], now, cancellation);
+        await store.Write([keep, .. DeleteContinued(owner, form, continued)], now, cancellation);
         return true;
     }
 
@@ -131,33 +139,31 @@ internal sealed class UnsavedTextGrain(
         }
 
         // The text of a saved form can have a name that the form has just erased everywhere else.
-        var erases =
-            why == EndOfText.Discarded
-            || (
-                why == EndOfText.Saved
-                && !(
-                    await readModel.Query(
-                        $"SELECT version FROM unsaved_text WHERE owner = {owner} AND form = {of.Form} AND title <> ''",
-                        row => row.Long("version"),
-                        cancellation
-                    )
-                ).IsEmpty
+        var erases = why == EndOfText.Discarded;
+        if (why == EndOfText.Saved)
+        {
+            var kept = await readModel.Query(
+                $"SELECT version FROM unsaved_text WHERE owner = {owner} AND form = {of.Form} AND title <> ''",
+                row => row.Long("version"),
+                cancellation
             );
+            erases = !kept.IsEmpty;
+        }
 
         // The row stays without the text, and refuses what arrives late.
         var now = clock.GetUtcNow();
         var end = Statement.Of(
             $"""
             INSERT INTO unsaved_text (owner, form, number, person, organisation, page, title, fields, version, at, ended, finished)
-            VALUES ({owner}, {of.Form}, {of.Number}, {by.Person?.Value}, {organisation?.Value}, {""}, {""}, {"[]"}, {0L}, {now}, TRUE, {why
-                != EndOfText.Moved})
+            VALUES ({owner}, {of.Form}, {of.Number}, {by.Person?.Value}, {organisation?.Value},
+              {""}, {""}, {"[]"}, {0L}, {now}, TRUE, {why != EndOfText.Moved})
             ON CONFLICT (owner, form, number) DO UPDATE SET page = '', title = '', fields = '[]', at = excluded.at, ended = TRUE, finished = excluded.finished
             """
         ) with
         {
             Erases = erases,
         };
-        await store.Write([end, .. Without(owner, of.Form, continued)], now, cancellation);
+        await store.Write([end, .. DeleteContinued(owner, of.Form, continued)], now, cancellation);
     }
 
     public async Task MoveToBin(
@@ -181,8 +187,8 @@ internal sealed class UnsavedTextGrain(
                 Statement.Of(
                     $"""
                     INSERT INTO unsaved_text (owner, form, number, person, organisation, page, title, fields, version, at, ended, finished)
-                    VALUES ({owner}, {of.Form}, {number}, {by.Person?.Value}, {organisation?.Value}, {""}, {""}, {"[]"}, {0L}, {now}, TRUE, {continuedAs
-                        is not null})
+                    VALUES ({owner}, {of.Form}, {number}, {by.Person?.Value}, {organisation?.Value},
+                      {""}, {""}, {"[]"}, {0L}, {now}, TRUE, {continuedAs is not null})
                     ON CONFLICT (owner, form, number) DO UPDATE SET at = excluded.at, ended = TRUE, finished = excluded.finished
                     """
                 )
@@ -201,8 +207,8 @@ internal sealed class UnsavedTextGrain(
         var restore = Statement.Of(
             $"""
             UPDATE unsaved_text SET at = {now}, ended = FALSE, finished = FALSE
-            WHERE owner = {OwnerOf(by, organisation)
-                ?? ""} AND form = {of.Form} AND number = {of.Number} AND title <> ''
+            WHERE owner = {OwnerOf(by, organisation) ?? ""}
+              AND form = {of.Form} AND number = {of.Number} AND title <> ''
             """
         );
         await store.Write([restore], now, cancellation);
@@ -211,46 +217,48 @@ internal sealed class UnsavedTextGrain(
 
     /// <summary>Erases everything that a person typed.</summary>
     public static Statement Forget(PersonId person) =>
-        Statement.Of($"DELETE FROM unsaved_text WHERE person = {person.Value}") with
-        {
-            Erases = true,
-        };
+        Statement.Erasing($"DELETE FROM unsaved_text WHERE person = {person.Value}");
 
     /// <summary>Erases what a person typed for one organisation.</summary>
     public static Statement Forget(PersonId person, OrganisationId organisation) =>
-        Statement.Of(
+        Statement.Erasing(
             $"DELETE FROM unsaved_text WHERE person = {person.Value} AND organisation = {organisation.Value}"
-        ) with
-        {
-            Erases = true,
-        };
+        );
 
     /// <summary>All unsaved texts of a person, of one organisation or of all, with their fields.</summary>
     public static async Task<ImmutableArray<UnsavedText>> Of(
         IReadModel readModel,
         PersonId person,
-        OrganisationId? of,
+        OrganisationId? organisation,
         CancellationToken cancellation
-    ) => [.. (
-                await readModel.Query(
-                    $"""
-                    SELECT form, number, page, title, version, at, ended, finished, organisation, fields FROM unsaved_text
-                    WHERE person = {person.Value} AND title <> ''
-                    """,
-                    Read,
-                    cancellation
-                )
-            ).Select(it => it.Text).Where(it => of is null || it.Organisation == of).OrderByDescending(it => it.At)];
+    )
+    {
+        var rows = await readModel.Query(
+            $"""
+            SELECT form, number, page, title, version, at, ended, finished, organisation, fields FROM unsaved_text
+            WHERE person = {person.Value} AND title <> ''
+            """,
+            Read,
+            cancellation
+        );
+        var texts = rows.Select(it => it.Text).Where(it => organisation is null || it.Organisation == organisation);
+        return [.. texts.OrderByDescending(it => it.At)];
+    }
 
-    private static ImmutableArray<Statement> Without(string owner, string form, ContinuedText? continued) =>
-        continued is not { } shown
-            ? []
-            :
-            [
-                Statement.Of(
-                    $"DELETE FROM unsaved_text WHERE owner = {owner} AND form = {form} AND number = {shown.Number} AND version = {shown.Version} AND NOT ended"
-                ),
-            ];
+    private static ImmutableArray<Statement> DeleteContinued(string owner, string form, ContinuedText? continued)
+    {
+        if (continued is not { } shown)
+        {
+            return [];
+        }
+
+        return
+        [
+            Statement.Of(
+                $"DELETE FROM unsaved_text WHERE owner = {owner} AND form = {form} AND number = {shown.Number} AND version = {shown.Version} AND NOT ended"
+            ),
+        ];
+    }
 
     private static string? OwnerOf(Caller by, OrganisationId? organisation) =>
         (by.Person?.Value ?? by.Key?.Value) is { } who ? $"{who}/{organisation}" : null;

@@ -35,9 +35,9 @@ internal sealed class TextHistory(IReadModel readModel, IEventStore store)
         );
         return
         [
-            .. from it in written
-            let left = it.Texts.In(texts)
-            select new TextVersion(it.Number, it.By, left, left.Length < it.Texts.Length),
+            .. from version in written
+            let remaining = version.Texts.In(texts)
+            select new TextVersion(version.Number, version.By, remaining, remaining.Length < version.Texts.Length),
         ];
     }
 

@@ -7,7 +7,7 @@ namespace NetworkBackend.Weekly;
 internal static class NewExceptions
 {
     /// <summary>Other times for more days than these mean the days that are open anyway: "10–13 in July".</summary>
-    private const int MostDaysToAsk = 7;
+    private const int MaxDaysToAsk = 7;
 
     /// <summary>The times with the exception. The elements of <see cref="WeeklyRefusals.Overlap"/> are positions among the earlier exceptions.</summary>
     public static Outcome<WeeklyTimes> Add(
@@ -17,35 +17,34 @@ internal static class NewExceptions
         DateOnly today
     )
     {
-        if (
-            (
-                WeeklyTimes.None.With(exception).Error()
-                ?? (exception.Last < today ? WeeklyRefusals.ExceptionPast : null)
-            ) is
-            { } wrong
-        )
+        if (WeeklyTimes.None.With(exception).Error() is { } invalid)
         {
-            return wrong;
+            return invalid;
         }
 
-        if (Meant(week, exception) is not { } meant)
+        if (exception.Last < today)
+        {
+            return WeeklyRefusals.ExceptionPast;
+        }
+
+        if (ResolveClosedDays(week, exception) is not { } meant)
         {
             return WeeklyRefusals.ClosedDays;
         }
 
-        // A confirmation that days are as usual says nothing that is worth a question.
+        // An exception that only confirms the usual times is replaced without asking.
         var added = Cleared(week.With(meant), meant, today, it => it.AsUsual || overlap == Overlap.Replace);
-        var others = InTheWay(added, meant, today).ToArray();
-        return overlap == Overlap.Ask && others.Length > 0
-            ? WeeklyRefusals.Overlap with
-            {
-                Elements = [.. others.Select(it => week.Exceptions.IndexOf(it))],
-            }
-            : added;
+        var others = Conflicting(added, meant, today).ToArray();
+        if (overlap == Overlap.Ask && others.Length > 0)
+        {
+            return WeeklyRefusals.Overlap with { Elements = [.. others.Select(it => week.Exceptions.IndexOf(it))] };
+        }
+
+        return added;
     }
 
     /// <summary>The exception with the days that it opens; null if its author has to say.</summary>
-    private static WeeklyException? Meant(WeeklyTimes week, WeeklyException exception)
+    private static WeeklyException? ResolveClosedDays(WeeklyTimes week, WeeklyException exception)
     {
         if (exception.Times.IsEmpty || exception.OnClosedDays is not null || exception.OpensClosedDays)
         {
@@ -54,24 +53,30 @@ internal static class NewExceptions
 
         var days = Days(exception).Count();
         var open = (week with { Exceptions = [] }).Between(exception.Date, exception.Last).Count();
-        return open == 0 || open == days ? exception with { OnClosedDays = true }
-            : days > MostDaysToAsk ? exception
-            : null;
+        if (open == 0 || open == days)
+        {
+            return exception with { OnClosedDays = true };
+        }
+
+        return days > MaxDaysToAsk ? exception : null;
     }
 
     /// <summary>The other exceptions that make a coming day differ from what this one says. "As usual" only answers for the days that have no other.</summary>
-    private static IEnumerable<WeeklyException> InTheWay(WeeklyTimes week, WeeklyException exception, DateOnly today)
+    private static IEnumerable<WeeklyException> Conflicting(WeeklyTimes week, WeeklyException exception, DateOnly today)
     {
+        if (exception.AsUsual)
+        {
+            return [];
+        }
+
         var alone = week with { Exceptions = [exception] };
-        return exception.AsUsual
-            ? []
-            : (
-                from date in Days(exception)
-                let meant = alone.On(date).Times
-                let day = week.On(date)
-                where date >= today && (exception.IsClosing || !meant.IsEmpty) && !day.Times.SequenceEqual(meant)
-                select day.Exception!
-            ).Distinct();
+        var conflicts =
+            from date in Days(exception)
+            let meant = alone.On(date).Times
+            let day = week.On(date)
+            where date >= today && (exception.IsClosing || !meant.IsEmpty) && !day.Times.SequenceEqual(meant)
+            select day.Exception!;
+        return conflicts.Distinct();
     }
 
     /// <summary>Takes the days of an exception from those in its way that yield. Another one may come to light under each.</summary>
@@ -82,7 +87,7 @@ internal static class NewExceptions
         Func<WeeklyException, bool> yields
     )
     {
-        while (InTheWay(week, exception, today).FirstOrDefault(yields) is { } other)
+        while (Conflicting(week, exception, today).FirstOrDefault(yields) is { } other)
         {
             var left = Days(other)
                 .Where(it => !exception.Covers(it) && week.On(it).Exception == other)

@@ -10,8 +10,11 @@ public class AskingAtTheDesk
     {
         const string text =
             "Velkommen.\nRing Anne på 912 34 567 eller 913 34 567.\nHilsen oss\nEller skriv til a@mail.example.";
-        (FindingKind, int, int) Found(FindingKind kind, string what) =>
-            text.IndexOf(what, StringComparison.Ordinal) is var from ? (kind, from, from + what.Length) : default;
+        (FindingKind, int, int) Found(FindingKind kind, string what)
+        {
+            var from = text.IndexOf(what, StringComparison.Ordinal);
+            return (kind, from, from + what.Length);
+        }
 
         var passages = MarkedPassage
             .In(

@@ -79,7 +79,9 @@ public class MergingTwoTexts
             string.Concat(Enumerable.Range(0, random.Next(12)).Select(_ => $"{words[random.Next(words.Length)]} "));
         for (var i = 0; i < 500; i++)
         {
-            var (before, mine, theirs) = (Text(), $"{Text()}mitt{Text()}", $"{Text()}deres{Text()}");
+            var before = Text();
+            var mine = $"{Text()}mitt{Text()}";
+            var theirs = $"{Text()}deres{Text()}";
             var both = MergedText.Of(SectionHistory.Compared(before, mine, theirs)).Both;
             Assert.Contains("mitt", both, StringComparison.Ordinal);
             Assert.Contains("deres", both, StringComparison.Ordinal);

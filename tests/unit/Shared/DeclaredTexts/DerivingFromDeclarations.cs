@@ -24,10 +24,8 @@ public class DerivingFromDeclarations
     public void refuses_a_changed_text_beyond_its_limit_and_never_a_stored_one() =>
         Assert.All(CentreProfileFields.All, field =>
         {
-            var (fitting, tooLong) = (
-                field.With(house, new('x', field.MaxLength)),
-                field.With(house, new('x', field.MaxLength + 1))
-            );
+            var fitting = field.With(house, new('x', field.MaxLength));
+            var tooLong = field.With(house, new('x', field.MaxLength + 1));
             Assert.Null(CentreProfileFields.All.Check(fitting, house));
             Assert.Equal("text.too_long", CentreProfileFields.All.Check(tooLong, fitting)?.Code);
             Assert.Null(CentreProfileFields.All.Check(tooLong, tooLong));

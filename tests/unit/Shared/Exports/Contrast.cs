@@ -7,7 +7,8 @@ internal static class Contrast
 {
     public static double Of(string one, string other)
     {
-        var (first, second) = (Luminance(one), Luminance(other));
+        var first = Luminance(one);
+        var second = Luminance(other);
         return (Math.Max(first, second) + 0.05) / (Math.Min(first, second) + 0.05);
     }
 

@@ -7,7 +7,8 @@ internal static class Elsewhere
 {
     public static void AssertSame<T>(Func<T> export)
     {
-        var (culture, here) = (CultureInfo.CurrentCulture, export());
+        var culture = CultureInfo.CurrentCulture;
+        var here = export();
         try
         {
             foreach (var name in new[] { "tr-TR", "ar-SA", "fa-IR", "th-TH", "nb-NO", "de-DE", "" })

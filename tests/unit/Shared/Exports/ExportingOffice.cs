@@ -231,7 +231,8 @@ public class ExportingOffice
         Random random = new(Trials.Seed);
         for (var i = 0; i < Trials.Size(15, 750, 5_000); i++)
         {
-            var (text, words) = (RandomMarkdown.Of(random), RandomMarkdown.Of(random));
+            var text = RandomMarkdown.Of(random);
+            var words = RandomMarkdown.Of(random);
             var response = AResponse.With(text) with
             {
                 Title = $"T{words}",

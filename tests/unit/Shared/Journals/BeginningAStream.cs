@@ -54,7 +54,8 @@ public class BeginningAStream
     {
         SeatsGrain grain = new(_store);
         _store.IsHolding = true;
-        var (first, second) = (Begin(grain, "a"), Begin(grain, "b"));
+        var first = Begin(grain, "a");
+        var second = Begin(grain, "b");
         Assert.Equal(1, _store.Appends);
 
         _store.IsHolding = false;

@@ -32,7 +32,8 @@ public class PipeliningCommands
     [Fact]
     public async Task hands_both_to_the_store_at_once()
     {
-        var (first, second) = (_grain.Take("a"), _grain.Take("b"));
+        var first = _grain.Take("a");
+        var second = _grain.Take("b");
         Assert.Equal(2, _store.Appends);
         _store.Let();
         _store.Let();
@@ -42,7 +43,8 @@ public class PipeliningCommands
     [Fact]
     public async Task answers_each_with_its_own_state()
     {
-        var (first, second) = (_grain.Take("a"), _grain.Take("b"));
+        var first = _grain.Take("a");
+        var second = _grain.Take("b");
         _store.Let();
         _store.Let();
         Assert.Equal(["a"], (await first).Value!.State.Taken.ToArray());
@@ -82,7 +84,8 @@ public class PipeliningCommands
     [Fact]
     public async Task decides_everything_again_that_rests_on_a_lost_append()
     {
-        var (first, second) = (_grain.Take("a"), _grain.Take("b"));
+        var first = _grain.Take("a");
+        var second = _grain.Take("b");
         _store.IsHolding = false;
         _store.Fail();
         _store.Let();
@@ -96,7 +99,8 @@ public class PipeliningCommands
     [Fact]
     public async Task decides_everything_again_when_another_activation_came_first()
     {
-        var (first, second) = (_grain.Take("a"), _grain.Take("b"));
+        var first = _grain.Take("a");
+        var second = _grain.Take("b");
         _store.IsHolding = false;
         await new SeatsGrain(_store).Take("x");
         _store.Let();
@@ -109,7 +113,8 @@ public class PipeliningCommands
     public async Task appends_nothing_onto_an_event_that_it_was_not_decided_on()
     {
         // The first is overtaken at version 1; the second expects version 1, and finds one, but not the one it knows.
-        var (first, second) = (_grain.Take("a"), _grain.Take("a", "again"));
+        var first = _grain.Take("a");
+        var second = _grain.Take("a", "again");
         var other = new SeatsGrain(_store).Take("x");
         _store.IsHolding = false;
         _store.LetAllBackwards();
@@ -120,7 +125,8 @@ public class PipeliningCommands
     [Fact]
     public async Task knows_what_is_untold_in_whichever_order_the_results_come()
     {
-        var (first, second) = (_grain.Take("a"), _grain.Take("b"));
+        var first = _grain.Take("a");
+        var second = _grain.Take("b");
         _store.LetAllBackwards();
         await Task.WhenAll(first, second);
         Assert.Equal([1L, 2L], _grain.Journal.Outbox.Keys);
@@ -129,7 +135,8 @@ public class PipeliningCommands
     [Fact]
     public async Task knows_what_is_untold_although_an_answer_was_lost()
     {
-        var (first, second) = (_grain.Take("a"), _grain.Take("b"));
+        var first = _grain.Take("a");
+        var second = _grain.Take("b");
         _store.Fail(afterCommit: true);
         _store.Let();
         await Assert.ThrowsAsync<StorageException>(() => first);
@@ -160,7 +167,8 @@ public class PipeliningCommands
     [Fact]
     public async Task lets_an_already_so_rest_on_what_is_under_way()
     {
-        var (first, second) = (_grain.Take("a"), _grain.Take("a", "again"));
+        var first = _grain.Take("a");
+        var second = _grain.Take("a", "again");
         _store.IsHolding = false;
         _store.Fail();
         _store.Let();

@@ -18,10 +18,15 @@ internal sealed record Seats(ImmutableArray<string> Taken)
 {
     public static readonly Refusal Full = new(RefusalKind.Conflict, "seats.full", "Both seats are taken.");
 
-    public Decision<SeatEvent> Take(string who) =>
-        Taken.Contains(who) ? Decision.AlreadySo
-        : Taken.Length >= 2 ? Full
-        : new SeatTaken(who);
+    public Decision<SeatEvent> Take(string who)
+    {
+        if (Taken.Contains(who))
+        {
+            return Decision.AlreadySo;
+        }
+
+        return Taken.Length >= 2 ? Full : new SeatTaken(who);
+    }
 }
 
 internal sealed class SeatsConcept(int form = 1) : IAggregateDefinition<Seats, SeatEvent>

@@ -14,7 +14,9 @@ public class FindingWhatIsMeant(ITestOutputHelper output)
     [Fact]
     public void finds_nearly_all_of_it_and_little_else()
     {
-        var (wanted, found, right) = (0, 0, 0);
+        var wanted = 0;
+        var found = 0;
+        var right = 0;
         foreach (var (query, ids) in Corpus.Queries)
         {
             var terms = SearchCriterion.In(query);
@@ -35,7 +37,8 @@ public class FindingWhatIsMeant(ITestOutputHelper output)
             }
         }
 
-        var (recall, precision) = ((double)right / wanted, (double)right / found);
+        var recall = (double)right / wanted;
+        var precision = (double)right / found;
         Say(
             string.Create(
                 CultureInfo.InvariantCulture,

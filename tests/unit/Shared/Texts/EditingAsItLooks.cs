@@ -68,10 +68,8 @@ public partial class EditingAsItLooks
                 $"{Edit(text, it => it[..at])}\n\nNytt.\n\n{Edit(text, it => it[at..]).TrimStart('\n')}".Trim('\n'),
                 edited.Trim('\n')
             );
-            var (before, after) = (
-                $"{string.Concat(all[..at])}<p>Nytt.</p>{string.Concat(all[at..])}",
-                HtmlSanitizer.OfMarkdown(edited)
-            );
+            var before = $"{string.Concat(all[..at])}<p>Nytt.</p>{string.Concat(all[at..])}";
+            var after = HtmlSanitizer.OfMarkdown(edited);
             if (!NumberedLine().IsMatch(text))
             {
                 Assert.Equal(Shown(before), Shown(after));

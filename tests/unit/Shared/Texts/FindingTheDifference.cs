@@ -70,7 +70,9 @@ public class FindingTheDifference
     public void finds_its_way_past_long_insertions()
     {
         RandomTexts texts = new(3);
-        var (one, other, third) = (texts.Text(6000), texts.Text(6000), texts.Text(6000));
+        var one = texts.Text(6000);
+        var other = texts.Text(6000);
+        var third = texts.Text(6000);
         var before = $"{one}SKILLE\n{other}SLUTT\n{third}";
         var after = $"{one}SKILLE\n{texts.Text(4000)}{other}SLUTT\n{texts.Line(4000)}{third}";
         Assert.InRange(Difference.Between(before, after).Length, 1, 6);

@@ -115,7 +115,8 @@ public class MergingTwoEdits
         {
             Random random = new(seed);
             string[] before = [.. Enumerable.Range(0, 60).Select(it => $"ord{it}")];
-            var (mine, theirs) = (Rewritten(before, "mitt", random), Rewritten(before, "deres", random));
+            var mine = Rewritten(before, "mitt", random);
+            var theirs = Rewritten(before, "deres", random);
             if (
                 Merge.Of(string.Join(' ', before), string.Join(' ', mine), string.Join(' ', theirs)).Proposal() is
                 { } proposal
@@ -152,11 +153,20 @@ public class MergingTwoEdits
         return (before, texts.Edited(before, seed % 7), texts.Edited(before, seed % 5));
     }
 
-    private static PartKind KindOf(MergePart part) =>
-        part.Mine == part.Theirs ? (part.Mine == part.Base ? PartKind.Unchanged : PartKind.BothTheSame)
-        : part.Theirs == part.Base ? PartKind.OnlyMine
-        : part.Mine == part.Base ? PartKind.OnlyTheirs
-        : PartKind.Conflict;
+    private static PartKind KindOf(MergePart part)
+    {
+        if (part.Mine == part.Theirs)
+        {
+            return part.Mine == part.Base ? PartKind.Unchanged : PartKind.BothTheSame;
+        }
+
+        if (part.Theirs == part.Base)
+        {
+            return PartKind.OnlyMine;
+        }
+
+        return part.Mine == part.Base ? PartKind.OnlyTheirs : PartKind.Conflict;
+    }
 
     private static string Shown(MergePart part) =>
         part.Kind switch

@@ -134,7 +134,8 @@ public class SayingWhatWasTyped
     {
         yield return ("page and feeds", ShownWords.OfHtml(HtmlSanitizer.OfMarkdown(typed)));
         yield return ("search result", WrittenText.Plain(typed));
-        if (WrittenText.Summary(typed) is var summary && !summary.EndsWith('…'))
+        var summary = WrittenText.Summary(typed);
+        if (!summary.EndsWith('…'))
         {
             yield return ("summary", summary);
         }
