@@ -152,11 +152,13 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
             {
                 var count = await next(buffer.AsMemory(..FileParts.Size), cancellation);
                 length += count;
-                FileFault? fault =
-                    length == 0 ? FileFault.Empty
-                    : length > Largest ? FileFault.TooLarge
-                    : number == 0 && !kind.Fits(buffer.AsSpan(..count)) ? FileFault.OtherKind
-                    : null;
+                FileFault? fault = length switch
+                {
+                    0 => FileFault.Empty,
+                    _ when length > Largest => FileFault.TooLarge,
+                    _ when number == 0 && !kind.Fits(buffer.AsSpan(..count)) => FileFault.OtherKind,
+                    _ => null,
+                };
                 if (fault is not null || count == 0)
                 {
                     return (length, Convert.ToHexStringLower(hash.GetHashAndReset()), fault);

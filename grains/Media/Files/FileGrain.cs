@@ -8,7 +8,8 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Files;
 
-/// <summary>Reentrant, because it asks the things that show the file, and they ask for it.</summary>
+/// <summary>Holds one version of an uploaded file: its owner, and whether it was removed.</summary>
+/// <remarks>Reentrant, because it asks the things that show the file, and they ask for it.</remarks>
 [GrainType("file"), Reentrant]
 internal sealed class FileGrain(
     IJournal<StoredFile, FileEvent> journal,
@@ -30,25 +31,22 @@ internal sealed class FileGrain(
             return await StoredBefore(command.By, cancellation);
         }
 
-        if (command.By.MayEditFor(draft.Owner) && await lost.IsErasedUpload(IdText, cancellation))
+        var isErased = command.By.MayEditFor(draft.Owner) && await lost.IsErasedUpload(IdText, cancellation);
+        if (StoredFile.CheckNotErased(isErased) is { } refusal)
         {
-            return FileRefusals.Erased;
+            return refusal;
         }
 
         var mayOwn = await GrainFactory.MayOwnMedia(draft.Owner, cancellation);
         var replaced = draft.Replaces is { } old ? await Replaced(old, cancellation) : null;
-        var stored = await Viewed(
-            await Record(
-                command,
-                it => it.Store(Id, command.By, draft, mayOwn, replaced),
-                AppendExtras.None with
-                {
-                    Personal = [FileTables.Store(Id, draft, replaced, clock.Now())],
-                },
-                cancellation
-            ),
+        var extras = AppendExtras.None with { Personal = [FileTables.Store(Id, draft, replaced, clock.Now())] };
+        var outcome = await Record(
+            command,
+            it => it.Store(Id, command.By, draft, mayOwn, replaced),
+            extras,
             cancellation
         );
+        var stored = await Viewed(outcome, cancellation);
         var isOvertaken = stored.Refusal == FileRefusals.Exists && IsExternalAndStored;
         return isOvertaken ? await StoredBefore(command.By, cancellation) : stored;
     }
@@ -60,56 +58,50 @@ internal sealed class FileGrain(
             row => (Audience: (PictureAudience)row.Long("audience"), IsShown: row.Bool("shown")),
             cancellation
         );
-        return (
-            await Record(
-                command,
-                file =>
-                    file.Remove(
-                        command.By,
-                        uses.Any(use => use.IsShown),
-                        uses.Any(use => use.Audience == PictureAudience.Everybody)
-                    ),
-                AppendExtras.None with
-                {
-                    Personal = FileTables.Erase(Id),
-                },
-                cancellation
-            )
-        ).Select(_ => Id);
+        var isShown = uses.Any(it => it.IsShown);
+        var wasPublic = uses.Any(it => it.Audience == PictureAudience.Everybody);
+        var extras = AppendExtras.None with { Personal = FileTables.Erase(Id) };
+        var outcome = await Record(command, it => it.Remove(command.By, isShown, wasPublic), extras, cancellation);
+        return outcome.Select(_ => Id);
     }
 
     public async Task<Outcome<FileView>> See(Caller by, CancellationToken cancellation)
     {
-        var found = await Current(cancellation) is { } current
-            ? await View(current, cancellation)
-            : FileRefusals.NotFound;
-        return
-            !found.Succeeded
-            || by.MayReadFor(found.Value.Owner)
-            || (await GrainFactory.FileQueries.Serve(by, Id, found.Value.File.Number, cancellation))?.File.Id == Id
-            ? found
-            : FileRefusals.NotFound;
+        if (await Current(cancellation) is not { } current)
+        {
+            return FileRefusals.NotFound;
+        }
+
+        var found = await View(current, cancellation);
+        if (!found.Succeeded || by.MayReadFor(found.Value.Owner))
+        {
+            return found;
+        }
+
+        var served = await GrainFactory.FileQueries.Serve(by, Id, found.Value.File.Number, cancellation);
+        return served?.File.Id == Id ? found : FileRefusals.NotFound;
     }
 
     /// <summary>The file that a new version replaces, and the highest number so far.</summary>
-    private async Task<ReplacedFile?> Replaced(FileId old, CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"""
-                SELECT f.owner AS owner, f.address AS address, (SELECT MAX(n.number) FROM file n WHERE n.address = f.address) AS last
-                FROM file f WHERE f.id = {old.Value}
-                """,
-                row => new ReplacedFile(new(row.Text("owner")), new(row.Text("address")), (int)row.Long("last")),
-                cancellation
-            )
-        ).FirstOrDefault();
+    private async Task<ReplacedFile?> Replaced(FileId old, CancellationToken cancellation)
+    {
+        var files = await readModel.Query(
+            $"""
+            SELECT f.owner AS owner, f.address AS address, (SELECT MAX(n.number) FROM file n WHERE n.address = f.address) AS last
+            FROM file f WHERE f.id = {old.Value}
+            """,
+            row => new ReplacedFile(new(row.Text("owner")), new(row.Text("address")), (int)row.Long("last")),
+            cancellation
+        );
+        return files.FirstOrDefault();
+    }
 
     /// <summary>An external id is used once, so that a nightly upload neither doubles a file nor brings it back.</summary>
     private async Task<Outcome<FileView>> StoredBefore(Caller by, CancellationToken cancellation)
     {
-        if (!by.MayEditFor(Journal.Durable.State.Owner!.Value))
+        if (Journal.Durable.State.CheckRepeatedUpload(by) is { } refusal)
         {
-            return FileRefusals.NotAnEditor;
+            return refusal;
         }
 
         var found = await View(Journal.Durable, cancellation);
@@ -123,21 +115,21 @@ internal sealed class FileGrain(
     }
 
     /// <summary>The file can be missing although it was never removed: erasing an update erases its files too.</summary>
-    private async Task<Outcome<FileView>> View(Versioned<StoredFile> of, CancellationToken cancellation) =>
-        await readModel.Query(
+    private async Task<Outcome<FileView>> View(Versioned<StoredFile> current, CancellationToken cancellation)
+    {
+        var views = await readModel.Query(
             new Statement(
                 $"SELECT {FileTables.Columns}, f.reading AS reading FROM file f WHERE f.id = @p0",
                 [Id.Value]
             ),
             row => new FileView(
-                of.State.Owner!.Value,
-                of.Version,
+                current.State.Owner!.Value,
+                current.Version,
                 FileTables.Of(row),
                 row.Value<FileReading>("reading")
             ),
             cancellation
-        )
-            is [var view]
-            ? view
-            : FileRefusals.NotFound;
+        );
+        return views is [var view] ? view : FileRefusals.NotFound;
+    }
 }

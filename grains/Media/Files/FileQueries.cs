@@ -10,6 +10,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Files;
 
+/// <summary>Finds the version of a file that a caller may see, and reads and writes its parts.</summary>
 [GrainType("file-queries"), StatelessWorker, Reentrant]
 internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEventStore store, TimeProvider clock)
     : Grain,
@@ -55,10 +56,16 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
             cancellation
         );
         var isPublic = uses.Any(it => it.Audience == PictureAudience.Everybody);
-        var seen =
-            isPublic ? [.. uses.Where(it => it.Audience == PictureAudience.Everybody)]
-            : uses.Any(it => by.MayReadFor(it.Owner)) ? uses
-            : await SeenBy(by, uses, cancellation);
+        var seen = uses;
+        if (isPublic)
+        {
+            seen = [.. uses.Where(it => it.Audience == PictureAudience.Everybody)];
+        }
+        else if (!uses.Any(it => by.MayReadFor(it.Owner)))
+        {
+            seen = await SeenBy(by, uses, cancellation);
+        }
+
         if (Newest(seen) is not { } newest)
         {
             return null;
@@ -77,26 +84,27 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
     public async Task<ImmutableArray<AttachedFile>> Older(
         ImmutableArray<FileId> addresses,
         CancellationToken cancellation
-    ) =>
-        addresses.IsEmpty
-            ? []
-            :
-            [
-                .. (
-                    await readModel.Query(
-                        Statements.In(
-                            $"""
-                            SELECT {FileTables.Columns} FROM file f
-                            WHERE EXISTS (SELECT 1 FROM file_use u WHERE u.file = f.id AND u.audience = @p0 AND NOT u.shown) AND f.address IN
-                            """,
-                            addresses.Select(it => it.Value),
-                            (long)PictureAudience.Everybody
-                        ),
-                        FileTables.Of,
-                        cancellation
-                    )
-                ).OrderByDescending(it => it.Number),
-            ];
+    )
+    {
+        if (addresses.IsEmpty)
+        {
+            return [];
+        }
+
+        var files = await readModel.Query(
+            Statements.In(
+                $"""
+                SELECT {FileTables.Columns} FROM file f
+                WHERE EXISTS (SELECT 1 FROM file_use u WHERE u.file = f.id AND u.audience = @p0 AND NOT u.shown) AND f.address IN
+                """,
+                addresses.Select(it => it.Value),
+                (long)PictureAudience.Everybody
+            ),
+            FileTables.Of,
+            cancellation
+        );
+        return [.. files.OrderByDescending(it => it.Number)];
+    }
 
     public Task<ImmutableArray<FileProperties>> Properties(
         ImmutableArray<FileId> ids,
@@ -115,25 +123,24 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
 
     public async Task<ImmutableArray<string>> Texts(ImmutableArray<FileId> ids, CancellationToken cancellation)
     {
-        var found = (
-            await large.Query(
-                Statements.In("SELECT id, body, unsearched FROM file WHERE id IN", ids.Select(it => it.Value)),
-                row => (Id: new FileId(row.Text("id")), Text: $"{row.Text("body")}\n\n{row.Text("unsearched")}"),
-                cancellation
-            )
-        ).ToDictionary(it => it.Id, it => it.Text);
+        var rows = await large.Query(
+            Statements.In("SELECT id, body, unsearched FROM file WHERE id IN", ids.Select(it => it.Value)),
+            row => (Id: new FileId(row.Text("id")), Text: $"{row.Text("body")}\n\n{row.Text("unsearched")}"),
+            cancellation
+        );
+        var found = rows.ToDictionary(it => it.Id, it => it.Text);
         return [.. ids.Select(it => found.GetValueOrDefault(it, ""))];
     }
 
-    public async Task<ImmutableArray<byte>> Part(FileId id, int number, CancellationToken cancellation) =>
-        await large.Query(
+    public async Task<ImmutableArray<byte>> Part(FileId id, int number, CancellationToken cancellation)
+    {
+        var parts = await large.Query(
             $"SELECT f.secret AS secret, p.content AS content FROM file f JOIN file_part p ON p.upload = f.upload WHERE f.id = {id.Value} AND p.number = {number}",
             row => FileCipher.Decrypt(row.Text("secret"), number, row.Bytes("content")),
             cancellation
-        )
-            is [var part]
-            ? ImmutableArray.Create(part)
-            : [];
+        );
+        return parts is [var part] ? ImmutableArray.Create(part) : [];
+    }
 
     public Task Write(FileParts to, int number, ImmutableArray<byte> content, CancellationToken cancellation) =>
         store.Write([FileTables.StorePart(to, number, content.AsSpan())], clock.Now(), cancellation);

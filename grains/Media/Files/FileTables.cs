@@ -19,8 +19,8 @@ internal static class FileTables
         Statement.Of(
             $"""
             INSERT INTO file (id, address, number, owner, name, media_type, length, hash, stored, upload, secret, reading, body, terms, unsearched, authors, title)
-            VALUES ({id.Value}, {(replaced?.Address ?? id).Value}, {(long)(replaced?.Last ?? 0)
-                + 1}, {draft.Owner.Value}, {draft.Name}, {draft.MediaType},
+            VALUES ({id.Value}, {(replaced?.Address ?? id).Value}, {(long)(replaced?.Last ?? 0) + 1},
+              {draft.Owner.Value}, {draft.Name}, {draft.MediaType},
               {draft.Length}, {draft.Hash}, {at}, {draft.Parts.Upload}, {draft.Parts.Secret}, {draft.Text.Reading.Word()}, {draft.Text.Text},
               {SearchTerms.OfFile(draft.Text.Text)}, {draft.Text.Unsearched}, {draft.Text.Authors}, {draft.Text.Title})
             """
@@ -66,17 +66,20 @@ internal static class FileTables
         IReadModel readModel,
         ImmutableArray<FileId> ids,
         CancellationToken cancellation
-    ) =>
-        ids.IsEmpty
-            ? []
-            : In(
-                await readModel.Query(
-                    Statements.In($"SELECT {Columns} FROM file f WHERE f.id IN", ids.Select(it => it.Value)),
-                    Of,
-                    cancellation
-                ),
-                ids
-            );
+    )
+    {
+        if (ids.IsEmpty)
+        {
+            return [];
+        }
+
+        var files = await readModel.Query(
+            Statements.In($"SELECT {Columns} FROM file f WHERE f.id IN", ids.Select(it => it.Value)),
+            Of,
+            cancellation
+        );
+        return In(files, ids);
+    }
 
     /// <summary>Selects files by their ids, in this order.</summary>
     public static ImmutableArray<AttachedFile> In(ImmutableArray<AttachedFile> found, ImmutableArray<FileId> ids) =>

@@ -18,35 +18,40 @@ internal static class FileUses
         (ImmutableArray<FileId> Files, PictureAudience Audience) before,
         (ImmutableArray<FileId> Files, PictureAudience Audience) after,
         bool areEarlierPublic
-    ) =>
-        before.Files.SequenceEqual(after.Files) && before.Audience == after.Audience
-            ? []
-            :
-            [
-                // What was never published stays with the staff.
-                .. before.Audience == after.Audience && areEarlierPublic
-                    ? ImmutableArray<Statement>.Empty
-                    :
-                    [
-                        Statement.Of(
-                            $"UPDATE file_use SET audience = {(long)PictureAudience.Staff} WHERE kind = {kind} AND id = {id}"
-                        ),
-                    ],
-                .. before
-                    .Files.Except(after.Files)
-                    .Select(file =>
-                        Statement.Of(
-                            $"UPDATE file_use SET shown = {false} WHERE file = {file.Value} AND kind = {kind} AND id = {id}"
-                        )
-                    ),
-                .. after.Files.Select(file =>
-                    Statement.Of(
-                        $"""
-                        INSERT INTO file_use (file, kind, id, audience, shown) VALUES ({file.Value}, {kind}, {id}, {(long)
-                            after.Audience}, {true})
-                        ON CONFLICT (file, kind, id) DO UPDATE SET audience = excluded.audience, shown = excluded.shown
-                        """
-                    )
-                ),
-            ];
+    )
+    {
+        if (before.Files.SequenceEqual(after.Files) && before.Audience == after.Audience)
+        {
+            return [];
+        }
+
+        List<Statement> rows = [];
+        if (before.Audience != after.Audience || !areEarlierPublic)
+        {
+            // Earlier files that were never published stay visible to staff only.
+            rows.Add(
+                Statement.Of(
+                    $"UPDATE file_use SET audience = {(long)PictureAudience.Staff} WHERE kind = {kind} AND id = {id}"
+                )
+            );
+        }
+
+        rows.AddRange(before.Files.Except(after.Files).Select(Hide));
+        rows.AddRange(after.Files.Select(Show));
+        return [.. rows];
+
+        Statement Hide(FileId file) =>
+            Statement.Of(
+                $"UPDATE file_use SET shown = {false} WHERE file = {file.Value} AND kind = {kind} AND id = {id}"
+            );
+
+        Statement Show(FileId file) =>
+            Statement.Of(
+                $"""
+                INSERT INTO file_use (file, kind, id, audience, shown)
+                VALUES ({file.Value}, {kind}, {id}, {(long)after.Audience}, {true})
+                ON CONFLICT (file, kind, id) DO UPDATE SET audience = excluded.audience, shown = excluded.shown
+                """
+            );
+    }
 }

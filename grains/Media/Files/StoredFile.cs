@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Files;
@@ -35,6 +36,14 @@ internal sealed record StoredFile
 
     public bool IsRemoved { get; init; }
 
+    /// <summary>An upload that was erased stays erased, also after a restore.</summary>
+    public static Refusal? CheckNotErased(bool isErased) => isErased ? FileRefusals.Erased : null;
+
+    /// <summary>Only the owner's editors get the stored file when they upload with its external id again.</summary>
+    public Refusal? CheckRepeatedUpload(Caller by) => by.MayEditFor(Owner!.Value) ? null : FileRefusals.NotAnEditor;
+
+    /// <summary>Stores a new file.</summary>
+    /// <remarks><see cref="CheckRepeatedUpload"/> and <see cref="CheckNotErased"/> come first, before the journal looks for a repeated command.</remarks>
     /// <param name="id">The id of this version.</param>
     /// <param name="draft">The file.</param>
     /// <param name="mayOwn">True if its owner may publish.</param>
@@ -51,11 +60,20 @@ internal sealed record StoredFile
 
     /// <param name="isShown">True if something shows it now.</param>
     /// <param name="wasPublic">True if everybody could read it before.</param>
-    public Decision<FileEvent> Remove(Caller by, bool isShown, bool wasPublic) =>
-        Owner is not { } owner || IsRemoved ? FileRefusals.NotFound
-        : !by.MayEditFor(owner) ? FileRefusals.NotAnEditor
-        : isShown && by != Caller.System ? FileRefusals.IsShown
-        : new FileRemoved(wasPublic);
+    public Decision<FileEvent> Remove(Caller by, bool isShown, bool wasPublic)
+    {
+        if (Owner is not { } owner || IsRemoved)
+        {
+            return FileRefusals.NotFound;
+        }
+
+        if (!by.MayEditFor(owner))
+        {
+            return FileRefusals.NotAnEditor;
+        }
+
+        return isShown && by != Caller.System ? FileRefusals.IsShown : new FileRemoved(wasPublic);
+    }
 
     public StoredFile With(FileEvent change) =>
         change switch

@@ -13,6 +13,9 @@ internal sealed class AltTextChange
 {
     private readonly List<Request> _requested = [];
 
+    /// <summary>True if no text changes.</summary>
+    public bool IsEmpty => _requested.Count == 0;
+
     /// <summary>The new text of a single picture; none without a picture or a text.</summary>
     public static IEnumerable<AltText> Of(PictureId? picture, string? alt) =>
         alt is null ? [] : PictureUses.Among(picture).Select(it => new AltText(it, alt));
@@ -50,12 +53,23 @@ internal sealed class AltTextChange
     /// <summary>Adds the change to a decision. A refusal of either refuses both.</summary>
     public Decision<TEvent> AddTo<TEvent>(Decision<TEvent> decision, DateTimeOffset now)
     {
-        foreach (var (grain, stored, by, alt) in _requested)
+        foreach (var (_, stored, by, alt) in _requested)
         {
             var refusal = by.MayEditFor(stored.Owner)
                 ? PictureCaptionFields.All.Check(new PictureCaption(alt))
                 : PictureRefusals.NotAnEditor;
-            decision = decision.Unless(refusal) with
+            decision = decision.Unless(refusal);
+        }
+
+        return AddStatementsTo(decision, now);
+    }
+
+    /// <summary>Adds the change to a decision that has checked the caller and the texts itself.</summary>
+    public Decision<TEvent> AddStatementsTo<TEvent>(Decision<TEvent> decision, DateTimeOffset now)
+    {
+        foreach (var (grain, stored, _, alt) in _requested)
+        {
+            decision = decision with
             {
                 Personal =
                 [

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Pictures;
@@ -12,8 +11,8 @@ internal static class Logos
     public static PictureId? After(PictureId? sent, PictureId? stored) =>
         (sent ?? stored) is { Value.Length: > 0 } logo ? logo : null;
 
-    /// <summary>A logo is public, so only somebody who could publish a picture may make it one.</summary>
-    public static async Task<Refusal?> CheckLogo(
+    /// <summary>True if a new logo is unknown or belongs to others. A logo is public, so the caller must be allowed to publish it.</summary>
+    public static async Task<bool> IsForeignLogo(
         this IGrainFactory grains,
         Caller by,
         PictureId? sent,
@@ -23,11 +22,11 @@ internal static class Logos
     {
         if (After(sent, stored) is not { } logo || logo == stored)
         {
-            return null;
+            return false;
         }
 
         var picture = await grains.Picture(logo).Get(cancellation);
-        return picture.Succeeded && by.MayEditFor(picture.Value.Owner) ? null : PictureRefusals.NoSuchLogo;
+        return !picture.Succeeded || !by.MayEditFor(picture.Value.Owner);
     }
 
     /// <summary>A use of its own kind, because a centre can have the same picture as its logo and as its picture.</summary>

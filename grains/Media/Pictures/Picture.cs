@@ -1,10 +1,13 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Pictures;
 
@@ -42,19 +45,54 @@ internal sealed record Picture
 
     public bool IsRemoved { get; init; }
 
-    public Decision<PictureEvent> Store(Caller by, OrganisationId owner, bool mayOwn, string hash) =>
-        !by.MayEditFor(owner) ? PictureRefusals.NotAnEditor
-        : !mayOwn ? PictureRefusals.OwnerNotACentre
-        : Owner is not null ? PictureRefusals.Exists
-        : new PictureStored(owner, hash);
+    public static string HashOf(PictureCaption caption) =>
+        Digest.Of(string.Create(CultureInfo.InvariantCulture, $"{caption.FocusX} {caption.FocusY} {caption.Alt}"));
 
-    public Decision<PictureEvent> Describe(Caller by, string hash, PictureFollowers followers) =>
-        Hidden(by) is { } hidden ? hidden
-        : hash == Caption ? Decision.AlreadySo
-        : new PictureDescribed(hash, followers);
+    /// <summary>An upload that was erased stays erased, also after a restore.</summary>
+    public static Refusal? CheckNotErased(bool isErased) => isErased ? PictureRefusals.Erased : null;
+
+    /// <summary>Only the owner's editors get the stored picture when they upload with its external id again.</summary>
+    public Refusal? CheckRepeatedUpload(Caller by) => by.MayEditFor(Owner!.Value) ? null : PictureRefusals.NotAnEditor;
+
+    /// <summary>Stores a new picture.</summary>
+    /// <remarks><see cref="CheckRepeatedUpload"/> and <see cref="CheckNotErased"/> come first, before the journal looks for a repeated command.</remarks>
+    public Decision<PictureEvent> Store(
+        Caller by,
+        OrganisationId owner,
+        PictureCaption caption,
+        bool mayOwn,
+        string hash
+    ) =>
+        Owner switch
+        {
+            _ when !by.MayEditFor(owner) => PictureRefusals.NotAnEditor,
+            _ when !mayOwn => PictureRefusals.OwnerNotACentre,
+            not null => PictureRefusals.Exists,
+            _ when PictureCaptionFields.All.Check(caption) is { } tooLong => tooLong,
+            _ => new PictureStored(owner, hash),
+        };
+
+    /// <summary>Replaces the caption.</summary>
+    /// <param name="stored">The current caption, of which the state has only the hash.</param>
+    public Decision<PictureEvent> Describe(
+        Caller by,
+        PictureCaption caption,
+        PictureCaption? stored,
+        PictureFollowers followers
+    )
+    {
+        var refusal = CheckEditor(by) ?? PictureCaptionFields.All.Check(caption, stored);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var hash = HashOf(caption);
+        return hash == Caption ? Decision.AlreadySo : new PictureDescribed(hash, followers);
+    }
 
     public Decision<PictureEvent> Remove(Caller by, PictureFollowers followers) =>
-        Hidden(by) is { } hidden ? hidden : new PictureRemoved(followers);
+        CheckEditor(by) is { } refusal ? refusal : new PictureRemoved(followers);
 
     public Picture With(PictureEvent change) =>
         change switch
@@ -65,8 +103,13 @@ internal sealed record Picture
             _ => this,
         };
 
-    private Refusal? Hidden(Caller by) =>
-        Owner is not { } owner || IsRemoved ? PictureRefusals.NotFound
-        : by.MayEditFor(owner) ? null
-        : PictureRefusals.NotAnEditor;
+    private Refusal? CheckEditor(Caller by)
+    {
+        if (Owner is not { } owner || IsRemoved)
+        {
+            return PictureRefusals.NotFound;
+        }
+
+        return by.MayEditFor(owner) ? null : PictureRefusals.NotAnEditor;
+    }
 }

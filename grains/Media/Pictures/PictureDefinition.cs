@@ -45,21 +45,16 @@ internal sealed class PictureDefinition : IAggregateDefinition<Picture, PictureE
         string type,
         PictureFollowers? followers,
         bool deleted
-    ) =>
-        followers is null or { IsEverybody: true }
-            ? [PublicChanges.Of(type, "picture", applied.Id, applied.Version, applied.At, deleted)]
-            :
-            [
-                .. followers.Networks.Select(network =>
-                    PublicChanges.OfMembers(
-                        network.Value,
-                        type,
-                        "picture",
-                        applied.Id,
-                        applied.Version,
-                        applied.At,
-                        deleted
-                    )
-                ),
-            ];
+    )
+    {
+        if (followers is null or { IsEverybody: true })
+        {
+            return [PublicChanges.Of(type, "picture", applied.Id, applied.Version, applied.At, deleted)];
+        }
+
+        var changes = followers.Networks.Select(network =>
+            PublicChanges.OfMembers(network.Value, type, "picture", applied.Id, applied.Version, applied.At, deleted)
+        );
+        return [.. changes];
+    }
 }

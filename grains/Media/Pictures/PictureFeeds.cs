@@ -45,18 +45,23 @@ internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IS
     private static Decision<PictureEvent> With(
         Decision<PictureEvent> decision,
         ImmutableArray<(FeedId Feed, UpdateId Update)> shown
-    ) =>
-        decision.Refusal is not null || decision.Events.IsDefaultOrEmpty || shown.IsEmpty
-            ? decision
-            : decision with
-            {
-                Shared = (_, at) =>
-                    [
-                        .. shown.Select(it =>
-                            FeedChanges.Shared(it.Feed, new EntryPictureChanged(it.Update), Caller.System, at)
-                        ),
-                    ],
-            };
+    )
+    {
+        if (decision.Refusal is not null || decision.Events.IsDefaultOrEmpty || shown.IsEmpty)
+        {
+            return decision;
+        }
+
+        return decision with
+        {
+            Shared = (_, at) =>
+                [
+                    .. shown.Select(it =>
+                        FeedChanges.Shared(it.Feed, new EntryPictureChanged(it.Update), Caller.System, at)
+                    ),
+                ],
+        };
+    }
 
     private Task<ImmutableArray<(FeedId Feed, UpdateId Update)>> Entries(
         PictureId picture,
@@ -65,8 +70,8 @@ internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IS
         readModel.Query(
             $"""
             SELECT e.feed AS feed, e.update_id AS update_id FROM picture_use p JOIN feed_entry e ON e.update_id = p.id AND NOT e.gone
-            WHERE p.picture = {picture.Value} AND p.kind = 'update' AND p.audience >= {(long)
-                PictureAudience.Members} ORDER BY e.feed, e.update_id
+            WHERE p.picture = {picture.Value} AND p.kind = 'update'
+              AND p.audience >= {(long)PictureAudience.Members} ORDER BY e.feed, e.update_id
             """,
             row => (new FeedId(row.Text("feed")), new UpdateId(row.Text("update_id"))),
             cancellation

@@ -1,21 +1,19 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using NetworkBackend.Callers;
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
-using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Pictures;
 
-/// <summary>Reentrant, because it asks the things that show the picture, and they ask for it.</summary>
+/// <summary>Holds a picture's owner, and stores and erases its image files and caption.</summary>
+/// <remarks>Reentrant, because it asks the things that show the picture, and they ask for it.</remarks>
 [GrainType("picture"), Reentrant]
 internal sealed class PictureGrain(
     IJournal<Picture, PictureEvent> journal,
@@ -45,33 +43,23 @@ internal sealed class PictureGrain(
             return await StoredBefore(command.By, cancellation);
         }
 
-        if (command.By.MayEditFor(owner) && await lost.IsErasedUpload(IdText, cancellation))
+        var isErased = command.By.MayEditFor(owner) && await lost.IsErasedUpload(IdText, cancellation);
+        if (Picture.CheckNotErased(isErased) is { } refusal)
         {
-            return PictureRefusals.Erased;
+            return refusal;
         }
 
         // A member that cannot publish still has a logo, which its leaders upload.
         var mayOwn = command.By.Role == Role.Leader || await GrainFactory.MayOwnMedia(owner, cancellation);
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        foreach (var file in files)
-        {
-            hash.AppendData(file.Content.AsSpan());
-        }
-
-        hash.AppendData(Encoding.UTF8.GetBytes(HashOf(caption)));
-        var digest = Convert.ToHexStringLower(hash.GetHashAndReset());
-        var stored = await Viewed(
-            await Record(
-                command,
-                it => it.Store(command.By, owner, mayOwn, digest).Unless(PictureCaptionFields.All.Check(caption)),
-                AppendExtras.None with
-                {
-                    Personal = StoredPictures.Store(Id, caption, files),
-                },
-                cancellation
-            ),
+        var digest = DigestOf(files, caption);
+        var extras = AppendExtras.None with { Personal = StoredPictures.Store(Id, caption, files) };
+        var outcome = await Record(
+            command,
+            it => it.Store(command.By, owner, caption, mayOwn, digest),
+            extras,
             cancellation
         );
+        var stored = await Viewed(outcome, cancellation);
         var isOvertaken = stored.Refusal == PictureRefusals.Exists && IsExternalAndStored;
         return isOvertaken ? await StoredBefore(command.By, cancellation) : stored;
     }
@@ -82,20 +70,16 @@ internal sealed class PictureGrain(
         CancellationToken cancellation
     )
     {
-        var tooLong = PictureCaptionFields.All.Check(caption, (await Get(cancellation)).Value?.Picture.Caption);
+        var stored = (await Get(cancellation)).Value?.Picture.Caption;
         var followers = await PictureUses.Followers(readModel, Id, isRemoved: false, cancellation);
-        return await Viewed(
-            await Record(
-                command,
-                it => it.Describe(command.By, HashOf(caption), followers).Unless(tooLong),
-                AppendExtras.None with
-                {
-                    Personal = [StoredPictures.Describe(Id, caption)],
-                },
-                cancellation
-            ),
+        var extras = AppendExtras.None with { Personal = [StoredPictures.Describe(Id, caption)] };
+        var outcome = await Record(
+            command,
+            it => it.Describe(command.By, caption, stored, followers),
+            extras,
             cancellation
         );
+        return await Viewed(outcome, cancellation);
     }
 
     public async Task<bool> AnnounceCaption(Caller by, CancellationToken cancellation)
@@ -108,7 +92,7 @@ internal sealed class PictureGrain(
             Command command = new(by, $"{Id}:caption:{Guid.CreateVersion7():N}", Fingerprint: "");
             var outcome = await Record(
                 command,
-                it => it.Describe(by, HashOf(caption), followers),
+                it => it.Describe(by, caption, stored: caption, followers),
                 AppendExtras.Silent,
                 cancellation
             );
@@ -155,8 +139,11 @@ internal sealed class PictureGrain(
         return outcome.Select(_ => Id);
     }
 
-    public async Task<Outcome<PictureId>> RemoveUnused(Command command, CancellationToken cancellation) =>
-        (await PictureUses.Of(readModel, Id, cancellation)).IsEmpty ? await Remove(command, cancellation) : Id;
+    public async Task<Outcome<PictureId>> RemoveUnused(Command command, CancellationToken cancellation)
+    {
+        var uses = await PictureUses.Of(readModel, Id, cancellation);
+        return uses.IsEmpty ? await Remove(command, cancellation) : Id;
+    }
 
     public async Task<Outcome<PictureView>> Get(CancellationToken cancellation) =>
         await Current(cancellation) is { } current ? await View(current, cancellation) : PictureRefusals.NotFound;
@@ -190,16 +177,7 @@ internal sealed class PictureGrain(
                 return false;
             }
 
-            var isShown = use.Kind switch
-            {
-                "update" => (await GrainFactory.Update(new(use.Id)).Get(by, cancellation)).Value?.Content.Pictures.Any(
-                    it => it.Id == Id
-                ),
-                "activity" => (await GrainFactory.Activity(new(use.Id)).Get(by, cancellation)).Value?.Profile.Picture
-                    == Id,
-                _ => false,
-            };
-            if (isShown is true)
+            if (await IsShownIn(use.Kind, use.Id, by, cancellation))
             {
                 return true;
             }
@@ -208,12 +186,27 @@ internal sealed class PictureGrain(
         return false;
     }
 
+    private async Task<bool> IsShownIn(string kind, string id, Caller by, CancellationToken cancellation)
+    {
+        switch (kind)
+        {
+            case "update":
+                var update = await GrainFactory.Update(new(id)).Get(by, cancellation);
+                return update.Value?.Content.Pictures.Any(it => it.Id == Id) is true;
+            case "activity":
+                var activity = await GrainFactory.Activity(new(id)).Get(by, cancellation);
+                return activity.Value?.Profile.Picture == Id;
+            default:
+                return false;
+        }
+    }
+
     /// <summary>An external id is used once, so that a nightly upload neither doubles a picture nor brings it back.</summary>
     private async Task<Outcome<PictureView>> StoredBefore(Caller by, CancellationToken cancellation)
     {
-        if (!by.MayEditFor(Journal.Durable.State.Owner!.Value))
+        if (Journal.Durable.State.CheckRepeatedUpload(by) is { } refusal)
         {
-            return PictureRefusals.NotAnEditor;
+            return refusal;
         }
 
         var found = await View(Journal.Durable, cancellation);
@@ -227,11 +220,20 @@ internal sealed class PictureGrain(
     }
 
     /// <summary>The files can be missing although the picture was never removed: redacting an update erases its pictures too.</summary>
-    private async Task<Outcome<PictureView>> View(Versioned<Picture> of, CancellationToken cancellation) =>
+    private async Task<Outcome<PictureView>> View(Versioned<Picture> current, CancellationToken cancellation) =>
         await GrainFactory.PictureQueries.Find([Id], cancellation) is [var picture]
-            ? new PictureView(of.State.Owner!.Value, of.Version, picture)
+            ? new PictureView(current.State.Owner!.Value, current.Version, picture)
             : PictureRefusals.NotFound;
 
-    private static string HashOf(PictureCaption caption) =>
-        Digest.Of(string.Create(CultureInfo.InvariantCulture, $"{caption.FocusX} {caption.FocusY} {caption.Alt}"));
+    private static string DigestOf(ImmutableArray<PictureFile> files, PictureCaption caption)
+    {
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        foreach (var file in files)
+        {
+            hash.AppendData(file.Content.AsSpan());
+        }
+
+        hash.AppendData(Encoding.UTF8.GetBytes(Picture.HashOf(caption)));
+        return Convert.ToHexStringLower(hash.GetHashAndReset());
+    }
 }

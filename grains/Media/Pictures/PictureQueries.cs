@@ -5,44 +5,39 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Pictures;
 
+/// <summary>Reads pictures, their audiences and their image files.</summary>
 [GrainType("picture-queries"), StatelessWorker, Reentrant]
 internal sealed class PictureQueries(IReadModel readModel, LargeReads large) : Grain, IPictureQueries
 {
-    public async Task<ImmutableArray<ShownPicture>> Find(
-        ImmutableArray<PictureId> ids,
-        CancellationToken cancellation
-    ) =>
-        ids.IsEmpty
-            ? []
-            :
-            [
-                .. (
-                    await readModel.Query(
-                        Statements.In(
-                            $"SELECT {StoredPictures.Columns} FROM picture p WHERE p.id IN",
-                            ids.Select(it => it.Value)
-                        ),
-                        StoredPictures.Of,
-                        cancellation
-                    )
-                ).OfType<ShownPicture>(),
-            ];
+    public async Task<ImmutableArray<ShownPicture>> Find(ImmutableArray<PictureId> ids, CancellationToken cancellation)
+    {
+        if (ids.IsEmpty)
+        {
+            return [];
+        }
+
+        var pictures = await readModel.Query(
+            Statements.In($"SELECT {StoredPictures.Columns} FROM picture p WHERE p.id IN", ids.Select(it => it.Value)),
+            StoredPictures.Of,
+            cancellation
+        );
+        return [.. pictures.OfType<ShownPicture>()];
+    }
 
     public async Task<ImmutableArray<PictureAudience>> Audiences(
         ImmutableArray<PictureId> ids,
         CancellationToken cancellation
     )
     {
-        var found = (
-            await readModel.Query(
-                Statements.In(
-                    "SELECT p.id AS id, (SELECT MAX(u.audience) FROM picture_use u WHERE u.picture = p.id) AS audience FROM picture p WHERE p.id IN",
-                    ids.Select(it => it.Value)
-                ),
-                row => (Id: row.Text("id"), Audience: (PictureAudience)(row.LongOrNull("audience") ?? 0)),
-                cancellation
-            )
-        ).ToDictionary(it => it.Id, it => it.Audience);
+        var rows = await readModel.Query(
+            Statements.In(
+                "SELECT p.id AS id, (SELECT MAX(u.audience) FROM picture_use u WHERE u.picture = p.id) AS audience FROM picture p WHERE p.id IN",
+                ids.Select(it => it.Value)
+            ),
+            row => (Id: row.Text("id"), Audience: (PictureAudience)(row.LongOrNull("audience") ?? 0)),
+            cancellation
+        );
+        var found = rows.ToDictionary(it => it.Id, it => it.Audience);
         return [.. ids.Select(it => found.GetValueOrDefault(it.Value))];
     }
 

@@ -33,7 +33,7 @@ internal static class PictureUses
             cancellation
         );
 
-    /// <summary>Who has to hear of a change of a picture.</summary>
+    /// <summary>The audience whose change log gets a change of the picture.</summary>
     /// <param name="isRemoved">True to include everybody who could ever see it, because they may have a copy.</param>
     public static async Task<PictureFollowers> Followers(
         IReadModel readModel,
@@ -54,16 +54,15 @@ internal static class PictureUses
                 ),
             cancellation
         );
-        return uses.Any(it => it.Audience == PictureAudience.Everybody)
-            ? new(IsEverybody: true, Networks: [])
-            : new(
-                false,
-                [
-                    .. uses.Where(it => it is { Audience: PictureAudience.Members, Networks: not null })
-                        .SelectMany(it => JournalJson.Read<ImmutableArray<NetworkId>>(it.Networks!))
-                        .Distinct(),
-                ]
-            );
+        if (uses.Any(it => it.Audience == PictureAudience.Everybody))
+        {
+            return new(IsEverybody: true, Networks: []);
+        }
+
+        var networks = uses.Where(it => it is { Audience: PictureAudience.Members, Networks: not null })
+            .SelectMany(it => JournalJson.Read<ImmutableArray<NetworkId>>(it.Networks!))
+            .Distinct();
+        return new(IsEverybody: false, [.. networks]);
     }
 
     /// <summary>The updates that show a picture, or ever did.</summary>

@@ -29,10 +29,8 @@ internal static class StoredPictures
             Statement.Of(
                 $"""
                 INSERT INTO picture (id, alt, focus_x, focus_y, widths, height)
-                VALUES ({id.Value}, {caption.Alt}, {caption.FocusX}, {caption.FocusY}, {string.Join(
-                    ' ',
-                    files.Select(it => it.Width)
-                )}, {files[^1].Height})
+                VALUES ({id.Value}, {caption.Alt}, {caption.FocusX}, {caption.FocusY},
+                  {string.Join(' ', files.Select(it => it.Width))}, {files[^1].Height})
                 """
             ),
             .. StoreFiles(id, files),
@@ -58,53 +56,34 @@ internal static class StoredPictures
         [.. Numbers(row.Text("widths")).Order().Zip(Numbers(row.Text("heights")))];
 
     public static Statement Describe(PictureId id, PictureCaption caption) =>
-        Statement.Of(
+        Statement.Erasing(
             $"UPDATE picture SET alt = {caption.Alt}, focus_x = {caption.FocusX}, focus_y = {caption.FocusY} WHERE id = {id.Value}"
-        ) with
-        {
-            Erases = true,
-        };
+        );
 
     public static Statement SetAlt(PictureId id, string alt) =>
-        Statement.Of($"UPDATE picture SET alt = {alt} WHERE id = {id.Value}") with
-        {
-            Erases = true,
-        };
+        Statement.Erasing($"UPDATE picture SET alt = {alt} WHERE id = {id.Value}");
 
     public static ImmutableArray<Statement> Erase(PictureId id) =>
         [
-            Statement.Of($"DELETE FROM file_part WHERE upload = {Upload(id)}") with
-            {
-                Erases = true,
-            },
-            Statement.Of($"DELETE FROM picture WHERE id = {id.Value}") with
-            {
-                Erases = true,
-            },
+            Statement.Erasing($"DELETE FROM file_part WHERE upload = {Upload(id)}"),
+            Statement.Erasing($"DELETE FROM picture WHERE id = {id.Value}"),
         ];
 
     /// <summary>Erases the picture of an update whose text is erased, unless something else shows it.</summary>
     public static ImmutableArray<Statement> EraseWith(PictureId id, UpdateId update) =>
         [
-            Statement.Of(
+            Statement.Erasing(
                 $"""
                 DELETE FROM picture WHERE id = {id.Value} AND NOT EXISTS (
                   SELECT 1 FROM picture_use WHERE picture = {id.Value} AND audience > 0 AND NOT (kind = 'update' AND id = {update.Value}))
                 """
-            ) with
-            {
-                Erases = true,
-            },
-            Statement.Of(
+            ),
+            Statement.Erasing(
                 $"""
-                DELETE FROM file_part WHERE upload = {Upload(
-                    id
-                )} AND NOT EXISTS (SELECT 1 FROM picture WHERE id = {id.Value})
+                DELETE FROM file_part WHERE upload = {Upload(id)}
+                  AND NOT EXISTS (SELECT 1 FROM picture WHERE id = {id.Value})
                 """
-            ) with
-            {
-                Erases = true,
-            },
+            ),
         ];
 
     /// <summary>Erases pictures that no item, draft or earlier version has ever had.</summary>
@@ -123,15 +102,20 @@ internal static class StoredPictures
     }
 
     /// <summary>The picture in a row with <see cref="Columns"/>; null if there is none.</summary>
-    public static ShownPicture? Of(IRow row) =>
-        row.TextOrNull("picture") is not { } id
-            ? null
-            : new(
-                new(id),
-                new(row.Text("picture_alt"), (int)row.Long("picture_x"), (int)row.Long("picture_y")),
-                [.. Numbers(row.Text("picture_widths"))],
-                (int)row.Long("picture_height")
-            );
+    public static ShownPicture? Of(IRow row)
+    {
+        if (row.TextOrNull("picture") is not { } id)
+        {
+            return null;
+        }
+
+        return new(
+            new(id),
+            new(row.Text("picture_alt"), (int)row.Long("picture_x"), (int)row.Long("picture_y")),
+            [.. Numbers(row.Text("picture_widths"))],
+            (int)row.Long("picture_height")
+        );
+    }
 
     private static IEnumerable<int> Numbers(string list) =>
         list.Split(' ', StringSplitOptions.RemoveEmptyEntries)

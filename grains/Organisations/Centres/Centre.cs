@@ -1,108 +1,115 @@
 using System.Collections.Immutable;
-using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
+using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Centres;
 
-/// <summary>The events of a centre. Their names are stored in the journal permanently.</summary>
-[JsonDerivedType(typeof(CentreCreated), "centre.created")]
-[JsonDerivedType(typeof(CentreChanged), "centre.changed")]
-[JsonDerivedType(typeof(CentreRedacted), "centre.redacted")]
-[JsonDerivedType(typeof(CentreClosed), "centre.closed")]
-[JsonDerivedType(typeof(CentreReopened), "centre.reopened")]
-internal abstract record CentreEvent;
+/// <summary>The facts that <see cref="Centre.Put"/> needs from other grains.</summary>
+/// <param name="IsPictureForeign">The profile's picture is unknown, or belongs to another organisation.</param>
+/// <param name="IsLogoForeign">The new logo is unknown, or the caller may not edit for its owner.</param>
+/// <param name="IsNameTaken">A member or a network has the name. Looked up only if <see cref="Centre.NeedsUnusedName"/>.</param>
+/// <param name="NewPictureAlt">The picture's new alternative text; null if it does not change.</param>
+internal readonly record struct CentreContext(
+    bool IsPictureForeign,
+    bool IsLogoForeign,
+    bool IsNameTaken,
+    string? NewPictureAlt
+);
 
-internal sealed record CentreCreated(CentreProfile Profile) : CentreEvent;
-
-internal sealed record CentreChanged(CentreProfile Profile) : CentreEvent;
-
-/// <summary>The texts of earlier profiles were erased.</summary>
-/// <param name="Reason">Why. It must not repeat what was erased.</param>
-internal sealed record CentreRedacted(ImmutableArray<string> Hashes, string Reason) : CentreEvent;
-
-internal sealed record CentreClosed(CentreClosing Closing) : CentreEvent;
-
-internal sealed record CentreReopened : CentreEvent;
-
-/// <summary>What a centre has to know before it is closed.</summary>
-/// <param name="ExpectsPeople">True if people would come to it in vain.</param>
-/// <param name="HasSources">True if news is still imported for it.</param>
-/// <param name="IsSuccessorOpen">True if the centre to go to instead exists, or none is named.</param>
+/// <summary>The facts that <see cref="Centre.Close"/> needs from other grains.</summary>
+/// <param name="ExpectsPeople">The centre has coming activities, or offerings that have not ended.</param>
+/// <param name="HasSources">News is still imported for it.</param>
+/// <param name="IsSuccessorOpen">The successor exists and is not closed, or none is named.</param>
 internal readonly record struct ClosingContext(bool ExpectsPeople, bool HasSources, bool IsSuccessorOpen);
 
-/// <summary>The state of a centre.</summary>
+/// <summary>The state of a centre, and the rules for changing it. The first rule that applies decides.</summary>
 internal sealed record Centre
 {
     public static Centre None { get; } = new();
 
+    /// <summary>Null until the centre is created.</summary>
     public CentreProfile? Profile { get; init; }
 
-    /// <summary>Its end; null while it exists.</summary>
+    /// <summary>When the centre closed down, and its successor; null unless it has closed.</summary>
     public CentreClosing? Closing { get; init; }
 
-    /// <summary>Creates the centre or replaces its profile. A client that omits contact details, the picture or the language keeps them unchanged.</summary>
-    public Decision<CentreEvent> Put(Caller by, OrganisationId id, CentreProfile profile) =>
-        Write(
-            by,
-            id,
-            CentreProfileFields.All.KeepOmitted(profile, Profile) with
-            {
-                Contact =
-                    (profile.Contact ?? Profile?.Contact) is { } contact && contact != CentreContact.None
-                        ? contact
-                        : null,
-                Picture = (profile.Picture ?? Profile?.Picture) is { Value.Length: > 0 } picture ? picture : null,
-                Logo = Logos.After(profile.Logo, Profile?.Logo),
-                Language = profile.Language ?? Profile?.Language,
-            }
-        );
+    /// <summary>Creates the centre or replaces its profile. Omitted contact details, picture, logo and language stay unchanged.</summary>
+    /// <remarks>The database adds one rule: a new centre cannot have the id of a member (<see cref="Organisations.Take"/>).</remarks>
+    public Decision<CentreEvent> Put(Caller by, OrganisationId id, CentreProfile sent, CentreContext context = default)
+    {
+        var profile = KeepOmitted(sent);
+        return Profile switch
+        {
+            _ when CheckPicture(context.IsPictureForeign) is { } refusal => refusal,
+            null when !by.IsOperator => CentreRefusals.NotTheOperator,
+            not null when !by.MayEditFor(id) => CentreRefusals.NotAnEditor,
+            _ when string.IsNullOrWhiteSpace(profile.Name) => CentreRefusals.NoName,
+            _ when profile.Site is { } site && !HttpUrl.Is(site) => CentreRefusals.SiteNotAnAddress,
+            _ when profile.Board?.Seats is < 1 => CentreRefusals.NoSeats,
+            _ when CentreProfileFields.All.Check(profile, Profile) is { } tooLong => tooLong,
+            _ when context.IsLogoForeign => PictureRefusals.NoSuchLogo,
+            _ when context.IsNameTaken => MemberRefusals.NameTaken,
+            _ when CheckAltText(context.NewPictureAlt) is { } tooLong => tooLong,
+            null => new CentreCreated(profile),
+            _ when profile == Profile => Decision.AlreadySo,
+            _ => new CentreChanged(profile),
+        };
+    }
 
-    /// <summary>Changes the telephone number or the address, and nothing else.</summary>
+    /// <summary>A centre shows only its own pictures. The grain checks this first, so it also refuses a repeated command.</summary>
+    public static Refusal? CheckPicture(bool isForeign) => isForeign ? CentreRefusals.NoSuchPicture : null;
+
+    /// <summary>
+    /// True if staff give the centre another name, not just another spelling. No member or network may have that name.
+    /// Another centre may, as after a merger. Operators can choose any name.
+    /// </summary>
+    public bool NeedsUnusedName(Caller by, string name) =>
+        !by.IsOperator && Profile is not null && NetworkNames.KeyOf(Profile.Name) != NetworkNames.KeyOf(name);
+
+    /// <summary>Changes the telephone number or the address. Null keeps a value, and an empty text removes it.</summary>
     public Decision<CentreEvent> ChangeContact(Caller by, OrganisationId id, ContactChange change)
     {
-        static string? Changed(string? sent, string? stored) =>
-            sent is null ? stored
-            : sent.Length > 0 ? sent
-            : null;
         var before = Profile?.Contact ?? CentreContact.None;
         var after = before with
         {
             Telephone = Changed(change.Telephone, before.Telephone),
             Address = Changed(change.Address, before.Address),
         };
-        return Profile is null ? CentreRefusals.NotFound
-            : !by.MayEditFor(id) ? CentreRefusals.NotAnEditor
-            : CentreContactFields.All.Check(after, before) is { } tooLong ? tooLong
-            : after == before ? Decision.AlreadySo
-            : new CentreChanged(Profile with { Contact = after == CentreContact.None ? null : after });
-    }
-
-    private Decision<CentreEvent> Write(Caller by, OrganisationId id, CentreProfile profile) =>
-        Profile switch
+        return Profile switch
         {
-            null when !by.IsOperator => CentreRefusals.NotTheOperator,
-            not null when !by.MayEditFor(id) => CentreRefusals.NotAnEditor,
-            _ when string.IsNullOrWhiteSpace(profile.Name) => CentreRefusals.NoName,
-            _ when profile.Site is { } site && !IsWebAddress(site) => CentreRefusals.SiteNotAnAddress,
-            _ when profile.Board?.Seats is < 1 => CentreRefusals.NoSeats,
-            _ when CentreProfileFields.All.Check(profile, Profile) is { } tooLong => tooLong,
-            null => new CentreCreated(profile),
-            { } now when now == profile => Decision.AlreadySo,
-            _ => new CentreChanged(profile),
+            null => CentreRefusals.NotFound,
+            _ when !by.MayEditFor(id) => CentreRefusals.NotAnEditor,
+            _ when CentreContactFields.All.Check(after, before) is { } tooLong => tooLong,
+            _ when after == before => Decision.AlreadySo,
+            _ => new CentreChanged(Profile with { Contact = after == CentreContact.None ? null : after }),
         };
 
+        static string? Changed(string? sent, string? stored) =>
+            sent switch
+            {
+                null => stored,
+                "" => null,
+                _ => sent,
+            };
+    }
+
     /// <summary>Erases the texts of earlier profiles.</summary>
-    /// <param name="id">The centre's id.</param>
     /// <param name="replaced">The hashes of these texts, without those that are erased already.</param>
     public Decision<CentreEvent> Redact(Caller by, OrganisationId id, ImmutableArray<string> replaced, string reason) =>
-        Profile is null ? CentreRefusals.NotFound
-        : !by.MayEditFor(id) ? CentreRefusals.NotAnEditor
-        : replaced.IsEmpty ? Decision.AlreadySo
-        : new CentreRedacted(replaced, reason);
+        Profile switch
+        {
+            null => CentreRefusals.NotFound,
+            _ when !by.MayEditFor(id) => CentreRefusals.NotAnEditor,
+            _ when CommandTextFields.RedactionReason.Check(reason) is { } tooLong => tooLong,
+            _ when replaced.IsEmpty => Decision.AlreadySo,
+            _ => new CentreRedacted(replaced, reason),
+        };
 
     /// <summary>Closes the centre, or names another successor.</summary>
     public Decision<CentreEvent> Close(
@@ -116,7 +123,7 @@ internal sealed record Centre
         {
             { Profile: null } => CentreRefusals.NotFound,
             _ when !by.IsOperator => CentreRefusals.OperatorsClose,
-            { Closing: { } done } when done.Successor == successor => Decision.AlreadySo,
+            { Closing: { } closing } when closing.Successor == successor => Decision.AlreadySo,
             _ when successor == id || !context.IsSuccessorOpen => CentreRefusals.NoSuccessor,
             _ when context.ExpectsPeople => CentreRefusals.ExpectsPeople,
             _ when context.HasSources => CentreRefusals.HasSources,
@@ -143,7 +150,20 @@ internal sealed record Centre
             _ => this,
         };
 
-    private static bool IsWebAddress(string text) =>
-        Uri.TryCreate(text, UriKind.Absolute, out var uri)
-        && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps);
+    private static Refusal? CheckAltText(string? alt) =>
+        alt is null ? null : PictureCaptionFields.All.Check(new PictureCaption(alt));
+
+    /// <summary>Fills omitted fields from the stored profile. Empty contact details or an empty picture id remove the stored value.</summary>
+    private CentreProfile KeepOmitted(CentreProfile sent)
+    {
+        var contact = sent.Contact ?? Profile?.Contact;
+        var picture = sent.Picture ?? Profile?.Picture;
+        return CentreProfileFields.All.KeepOmitted(sent, Profile) with
+        {
+            Contact = contact == CentreContact.None ? null : contact,
+            Picture = picture is { Value.Length: > 0 } ? picture : null,
+            Logo = Logos.After(sent.Logo, Profile?.Logo),
+            Language = sent.Language ?? Profile?.Language,
+        };
+    }
 }

@@ -1,14 +1,13 @@
 using System.Collections.Immutable;
-using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Pictures;
-using NetworkBackend.Search;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.Centres;
 
+/// <summary>Tells the journal how to store the events of a centre, and how the audit log describes them.</summary>
 internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEvent>
 {
     public string Name => "centre";
@@ -45,7 +44,10 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    /// <summary>If the current profile is among the texts, because its correction came after the backup, the centre is called by its id.</summary>
+    /// <summary>
+    /// Repeats an erasure after a restore. If the backup is older than the correction, this erases the current profile
+    /// too, and the centre gets its id as its name.
+    /// </summary>
     public IEnumerable<CentreEvent> ErasedAgain(RepeatedErasure<Centre, CentreEvent> erased)
     {
         yield return new CentreRedacted(erased.Hashes, erased.Reason.Body);
@@ -63,63 +65,5 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
 
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<Centre, CentreEvent> applied) => [new(applied.Id)];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Centre, CentreEvent> applied) =>
-        [
-            .. applied.Change is CentreCreated
-                ? [Organisations.Take(applied.Id, "centre")]
-                : ImmutableArray<Statement>.Empty,
-            Statement.Of(
-                $"""
-                INSERT INTO centre_row (id, version, kind, region, profile, closing)
-                VALUES ({applied.Id}, {applied.Version}, {applied.After.Profile!.Kind.Word()}, {applied.After.Profile.Region}, {JournalJson.Write(
-                    applied.After.Profile
-                )},
-                  {(applied.After.Closing is { } closing ? JournalJson.Write(closing) : null)})
-                ON CONFLICT (id) DO UPDATE SET version = excluded.version, kind = excluded.kind, region = excluded.region, profile = excluded.profile,
-                  closing = excluded.closing
-                """
-            ),
-            .. applied.Change is CentreRedacted
-                ? ImmutableArray<Statement>.Empty
-                :
-                [
-                    PublicChanges.Of(
-                        applied.Change is CentreCreated ? "centre.created" : "centre.changed",
-                        "centre",
-                        applied.Id,
-                        applied.Version,
-                        applied.At
-                    ),
-                ],
-            .. PictureUses.Rows(Name, applied.Id, PictureOf(applied.Before), PictureOf(applied.After)),
-            .. FormerRegions.Rows(applied.Id, applied.Before.Profile?.Region, applied.After.Profile.Region),
-            .. Logos.Rows(Name, applied.Id, applied.Before.Profile?.Logo, applied.After.Profile?.Logo),
-            .. SearchDocument.Rows(
-                $"centre/o:{applied.Id}",
-                applied.Id,
-                SearchDocumentOf(applied.Id, applied.Before),
-                SearchDocumentOf(applied.Id, applied.After)
-            ),
-        ];
-
-    private static SearchDocument? SearchDocumentOf(string id, Centre of) =>
-        of is not { Profile: { } profile, Closing: null }
-            ? null
-            : new()
-            {
-                Kind = ThingKind.Centre,
-                Texts =
-                [
-                    new(
-                        Language: null,
-                        Hash: null,
-                        profile.Name,
-                        string.Join(" · ", CentreProfileFields.All.Searched(profile, CentreProfileFields.Name))
-                    ),
-                ],
-                Centres = [new(id)],
-            };
-
-    private static (PictureId?, PictureAudience) PictureOf(Centre centre) =>
-        (centre.Profile?.Picture, PictureAudience.Everybody);
+    public ImmutableArray<Statement> Rows(AppliedEvent<Centre, CentreEvent> applied) => [.. CentreRows.Of(applied)];
 }

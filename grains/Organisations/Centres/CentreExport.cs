@@ -3,7 +3,7 @@ using NetworkBackend.OpenDoors;
 
 namespace NetworkBackend.Centres;
 
-/// <summary>The centres in exports. One without a name had it erased after the position: the change log has the correction.</summary>
+/// <summary>The centres in exports. A centre whose name was erased later is left out; the change log has its corrected profile.</summary>
 internal sealed class CentreExport(
     HistoricalStates<Centre, CentreEvent> centres,
     IGrainFactory grains,

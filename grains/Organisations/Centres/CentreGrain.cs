@@ -1,5 +1,5 @@
+using System.Collections.Immutable;
 using NetworkBackend.Callers;
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.OpenDoors;
@@ -12,7 +12,7 @@ using NetworkBackend.Sources;
 namespace NetworkBackend.Centres;
 
 /// <summary>Holds a centre's profile and contact details, and whether it has closed down.</summary>
-/// <remarks>It runs on the silo of the updates, because each of them asks whether its centre is closed.</remarks>
+/// <remarks>The rules are in <see cref="Centre"/>. It runs on the same silo as the update grains, which all ask whether their centre is closed.</remarks>
 [GrainType("centre"), OnOldestSilo]
 internal sealed class CentreGrain(
     IJournal<Centre, CentreEvent> journal,
@@ -21,7 +21,7 @@ internal sealed class CentreGrain(
     TimeProvider clock
 ) : EventSourcedGrain<Centre, CentreEvent>(journal), ICentreGrain
 {
-    private const int MostSources = 1000;
+    private const int MaxSources = 1000;
 
     private OrganisationId Id => new(IdText);
 
@@ -41,8 +41,8 @@ internal sealed class CentreGrain(
         var (contact, forHours) = HoursContact.Edited(profile.Contact ?? CentreContact.None, shown, stored);
         var saved = await Write(command, profile with { Contact = contact }, pictureAlt, erasesEarlier, cancellation);
 
-        // The outbox tells the hours only what has changed in the profile, which may have had the right number already.
-        // A repeated command takes this step too, because the first one may have ended before it.
+        // Opening hours from an earlier release can have a number or address of their own. The outbox replaces that only
+        // if the profile changed, so tell them here too. A repeated command does so again, in case the first one crashed.
         if (saved.Succeeded && forHours != ContactChange.None)
         {
             await GrainFactory.Hours(Id).FollowContact(forHours.MadeIn(saved.Value.Version), CancellationToken.None);
@@ -64,15 +64,24 @@ internal sealed class CentreGrain(
             cancellation
         );
 
-        // The opening hours are the caller, and take the message only after this call.
+        // Not awaited: the message goes to the hours grain, which is waiting for this call to return.
         outbox.DispatchSoon(Id, Journal, CancellationToken.None).Ignore();
         return outcome.Select(View);
     }
 
     public Task<bool> Tell(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
 
-    public async Task<Outcome<CentreView>> Redact(Command command, string reason, CancellationToken cancellation) =>
-        (await EraseEarlier(command, it => it.Redact(command.By, Id, [], reason), reason, cancellation)).Select(View);
+    public async Task<Outcome<CentreView>> Redact(Command command, string reason, CancellationToken cancellation)
+    {
+        // This checks the caller and the reason. EraseEarlier then looks up the texts and decides again with them.
+        var outcome = await EraseEarlier(
+            command,
+            it => it.Redact(command.By, Id, replaced: [], reason),
+            reason,
+            cancellation
+        );
+        return outcome.Select(View);
+    }
 
     public async Task<Outcome<CentreView>> Get(CancellationToken cancellation) =>
         await Current(cancellation) is { } current ? View(current) : CentreRefusals.NotFound;
@@ -86,14 +95,7 @@ internal sealed class CentreGrain(
         CancellationToken cancellation
     )
     {
-        var sources = await GrainFactory.SourceQueries.List(command.By, Id, null, MostSources, cancellation);
-        ClosingContext context = new(
-            await GrainFactory.CentreQueries.ExpectsPeople(Id, cancellation),
-            sources.Succeeded && sources.Value.Any(it => it.State != SourceState.Stopped),
-            successor is not { } next
-                || next == Id
-                || (await GrainFactory.Centre(next).Get(cancellation)).Value is { Closing: null }
-        );
+        var context = await LoadClosingContext(command.By, successor, cancellation);
         var outcome = await Record(
             command,
             it => it.Close(command.By, Id, successor, context, clock.GetUtcNow()),
@@ -121,75 +123,90 @@ internal sealed class CentreGrain(
         CancellationToken cancellation
     )
     {
-        if (
-            profile.Picture is { Value.Length: > 0 } picture
-            && (await GrainFactory.Picture(picture).Get(cancellation)).Value?.Owner != Id
-        )
+        var by = command.By;
+        var isPictureForeign = await IsForeignPicture(profile.Picture, cancellation);
+        if (Centre.CheckPicture(isPictureForeign) is { } refusal)
         {
-            return CentreRefusals.NoSuchPicture;
+            return refusal;
         }
 
-        // Programs send back what they read. Hours that were computed must not become a text that nobody updates.
-        if (
-            profile.Contact?.OpeningHours is { } text
-            && (await GrainFactory.DoorQueries.Summaries(Id, clock.GetUtcNow(), cancellation)).Any(it =>
-                it.Text == text
-            )
-        )
-        {
-            profile = profile with { Contact = profile.Contact with { OpeningHours = null } };
-        }
+        profile = await WithoutComputedHours(profile, cancellation);
+        var storedLogo = Journal.Durable.State.Profile?.Logo;
+        var isLogoForeign = await GrainFactory.IsForeignLogo(by, profile.Logo, storedLogo, cancellation);
+        var alt = await AltTextChange.Find(GrainFactory, by, profile.Picture, pictureAlt, cancellation);
+        var isNameTaken = !isLogoForeign && await IsNameTaken(by, profile.Name, cancellation);
+        CentreContext context = new(isPictureForeign, isLogoForeign, isNameTaken, alt.IsEmpty ? null : pictureAlt);
 
-        var foreignLogo = await GrainFactory.CheckLogo(
-            command.By,
-            profile.Logo,
-            Journal.Durable.State.Profile?.Logo,
-            cancellation
-        );
-        var alt = await AltTextChange.Find(GrainFactory, command.By, profile.Picture, pictureAlt, cancellation);
-        var refusal = foreignLogo ?? await CheckName(command.By, profile.Name, cancellation);
-        Decision<CentreEvent> Decide(Centre centre) =>
-            alt.AddTo(centre.Put(command.By, Id, profile).Unless(refusal), clock.Now());
         var outcome = erasesEarlier
             ? await EraseEarlier(command, Decide, ErasedTexts.AfterCorrection, cancellation)
             : await Record(command, Decide, AppendExtras.None, cancellation);
+
         await alt.Announce(outcome.Succeeded);
         await outbox.DispatchSoon(Id, Journal, cancellation);
         return outcome.Select(View);
+
+        Decision<CentreEvent> Decide(Centre centre) =>
+            alt.AddStatementsTo(centre.Put(by, Id, profile, context), clock.Now());
     }
 
-    /// <summary>A centre may take the name of another centre, as after a merger.</summary>
-    private async Task<Refusal?> CheckName(Caller by, string name, CancellationToken cancellation)
+    private async Task<bool> IsForeignPicture(PictureId? picture, CancellationToken cancellation) =>
+        picture is { Value.Length: > 0 } id && (await GrainFactory.Picture(id).Get(cancellation)).Value?.Owner != Id;
+
+    private async Task<bool> IsNameTaken(Caller by, string name, CancellationToken cancellation) =>
+        Journal.Durable.State.NeedsUnusedName(by, name) && await names.IsOfMemberOrNetwork(name, cancellation);
+
+    /// <summary>Clients send back what they read, including the computed summary of the opening hours. Stored as text, it would go stale.</summary>
+    private async Task<CentreProfile> WithoutComputedHours(CentreProfile profile, CancellationToken cancellation)
     {
-        var isRenamed =
-            !by.IsOperator
-            && Journal.Durable.State.Profile is { } stored
-            && NetworkNames.KeyOf(stored.Name) != NetworkNames.KeyOf(name);
-        return isRenamed && await names.IsOfMemberOrNetwork(name, cancellation) ? MemberRefusals.NameTaken : null;
+        if (profile.Contact?.OpeningHours is not { } text)
+        {
+            return profile;
+        }
+
+        var summaries = await GrainFactory.DoorQueries.Summaries(Id, clock.GetUtcNow(), cancellation);
+        var isComputed = summaries.Any(it => it.Text == text);
+        return isComputed ? profile with { Contact = profile.Contact with { OpeningHours = null } } : profile;
     }
 
+    private async Task<ClosingContext> LoadClosingContext(
+        Caller by,
+        OrganisationId? successor,
+        CancellationToken cancellation
+    )
+    {
+        var sources = await GrainFactory.SourceQueries.List(by, Id, after: null, MaxSources, cancellation);
+        var hasSources = sources.Succeeded && sources.Value.Any(it => it.State != SourceState.Stopped);
+        var expectsPeople = await GrainFactory.CentreQueries.ExpectsPeople(Id, cancellation);
+
+        // A call to this grain itself would deadlock. The decision refuses a centre as its own successor.
+        var isSuccessorOpen =
+            successor is not { } next
+            || next == Id
+            || (await GrainFactory.Centre(next).Get(cancellation)).Value is { Closing: null };
+        return new(expectsPeople, hasSources, isSuccessorOpen);
+    }
+
+    /// <summary>Records a decision, and erases the texts of all earlier profiles in the same transaction.</summary>
     private Task<Outcome<Versioned<Centre>>> EraseEarlier(
         Command command,
         Func<Centre, Decision<CentreEvent>> decide,
         string reason,
         CancellationToken cancellation
-    ) =>
-        RecordAndErase(
-            command,
-            it => decide(it).Unless(CommandTextFields.RedactionReason.Check(reason)),
-            async (before, events) =>
-            {
-                var replaced = await ErasedTexts.Replaced(
-                    Journal,
-                    events,
-                    it => it is CentreCreated or CentreChanged,
-                    cancellation
-                );
-                return new(before.Redact(command.By, Id, replaced, reason), ErasedTexts.Of(Journal.Stream, replaced));
-            },
-            it => it,
-            cancellation
-        );
+    )
+    {
+        return RecordAndErase(command, decide, PlanErasure, revisionOf: it => it, cancellation);
 
-    private CentreView View(Versioned<Centre> of) => CentreQueries.View(Id, of.Version, of.State, clock);
+        async Task<ErasurePlan<CentreEvent>> PlanErasure(Centre before, ImmutableArray<CentreEvent> events)
+        {
+            var replaced = await ErasedTexts.Replaced(
+                Journal,
+                events,
+                it => it is CentreCreated or CentreChanged,
+                cancellation
+            );
+            return new(before.Redact(command.By, Id, replaced, reason), ErasedTexts.Of(Journal.Stream, replaced));
+        }
+    }
+
+    private CentreView View(Versioned<Centre> current) => CentreQueries.View(Id, current.Version, current.State, clock);
 }

@@ -6,7 +6,7 @@ namespace NetworkBackend.Centres;
 /// <summary>Looks up the current names of organisations.</summary>
 internal static class CentreNames
 {
-    private const int AtOnce = 20;
+    private const int MaxConcurrentCalls = 20;
 
     extension(IGrainFactory grains)
     {
@@ -15,7 +15,7 @@ internal static class CentreNames
             IEnumerable<OrganisationId> centres,
             CancellationToken cancellation
         ) =>
-            InTurn(centres, async it =>
+            InBatches(centres, async it =>
                 await grains.NameOf(it, cancellation) ?? await grains.NameOfMember(it, cancellation) ?? it.Value
             );
 
@@ -42,15 +42,15 @@ internal static class CentreNames
     }
 
     /// <summary>Limits the number of concurrent calls, because the list can have any length.</summary>
-    private static async Task<ImmutableArray<string>> InTurn(
+    private static async Task<ImmutableArray<string>> InBatches(
         IEnumerable<OrganisationId> all,
         Func<OrganisationId, Task<string>> name
     )
     {
         var names = ImmutableArray.CreateBuilder<string>();
-        foreach (var some in all.Chunk(AtOnce))
+        foreach (var batch in all.Chunk(MaxConcurrentCalls))
         {
-            names.AddRange(await Task.WhenAll(some.Select(name)));
+            names.AddRange(await Task.WhenAll(batch.Select(name)));
         }
 
         return names.ToImmutable();

@@ -30,19 +30,20 @@ internal sealed partial class CentreOutbox(IGrainFactory grains, TimeProvider cl
             : null;
 
     /// <summary>Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest. Never throws.</summary>
-    public Task DispatchSoon(
-        OrganisationId id,
-        IJournal<Centre, CentreEvent> journal,
-        CancellationToken cancellation
-    ) =>
-        journal.Outbox.IsEmpty
-            ? Task.CompletedTask
-            : _dispatcher.DispatchSoon(
-                journal,
-                (version, message) => Tell(id, version, message),
-                e => DeliveryFailed(e, id),
-                cancellation
-            );
+    public Task DispatchSoon(OrganisationId id, IJournal<Centre, CentreEvent> journal, CancellationToken cancellation)
+    {
+        if (journal.Outbox.IsEmpty)
+        {
+            return Task.CompletedTask;
+        }
+
+        return _dispatcher.DispatchSoon(
+            journal,
+            (version, message) => Tell(id, version, message),
+            e => DeliveryFailed(e, id),
+            cancellation
+        );
+    }
 
     /// <summary>Delivers all undelivered messages in the database, whichever activation recorded them. Returns true if none is left.</summary>
     public Task<bool> DispatchAll(

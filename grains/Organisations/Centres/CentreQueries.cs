@@ -10,6 +10,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Centres;
 
+/// <summary>Lists centres and their notifications from the read model.</summary>
 [GrainType("centre-queries"), StatelessWorker, Reentrant]
 internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existing, TimeProvider clock)
     : Grain,
@@ -20,7 +21,7 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
             id,
             version,
             centre.Profile!,
-            centre.Profile!.Board?.TermEnds is { } last && Oslo.DayOf(clock.GetUtcNow()) > last,
+            IsTermOver: centre.Profile!.Board?.TermEnds is { } last && Oslo.DayOf(clock.GetUtcNow()) > last,
             centre.Closing
         );
 
@@ -57,18 +58,19 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
     public async Task<ImmutableArray<string>> ListFormerRegions(CancellationToken cancellation) =>
         [.. (await FormerRegions.Read(readModel, cancellation)).Select(it => it.Region).Distinct()];
 
-    public async Task<bool> ExpectsPeople(OrganisationId centre, CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"""
-                SELECT id FROM offering_row WHERE owner = {centre.Value} AND state IN ('Published', 'Paused')
-                UNION ALL SELECT id FROM activity_row WHERE owner = {centre.Value} AND ends > {clock.GetUtcNow()}
-                  AND state IN ({ActivityState.Confirmed.Word()}, {ActivityState.Open.Word()}, {ActivityState.Full.Word()}, {ActivityState.Postponed.Word()})
-                """,
-                row => row.Text("id"),
-                cancellation
-            )
-        ).Length > 0;
+    public async Task<bool> ExpectsPeople(OrganisationId centre, CancellationToken cancellation)
+    {
+        var coming = await readModel.Query(
+            $"""
+            SELECT id FROM offering_row WHERE owner = {centre.Value} AND state IN ('Published', 'Paused')
+            UNION ALL SELECT id FROM activity_row WHERE owner = {centre.Value} AND ends > {clock.GetUtcNow()}
+              AND state IN ({ActivityState.Confirmed.Word()}, {ActivityState.Open.Word()}, {ActivityState.Full.Word()}, {ActivityState.Postponed.Word()})
+            """,
+            row => row.Text("id"),
+            cancellation
+        );
+        return !coming.IsEmpty;
+    }
 
     public Task<ImmutableArray<OrganisationId>> Missing(
         ImmutableArray<OrganisationId> ids,
@@ -117,19 +119,7 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
                 """,
                 [centre.Value, after?.Seq ?? 0, after?.Type ?? "", (long)limit]
             ),
-            row => new CentreNotice(
-                Seq: row.Long("seq"),
-                Type: row.Text("type"),
-                Consultation: row.TextOrNull("consultation") is { } consultation ? new(consultation) : null,
-                Activity: row.TextOrNull("activity") is { } activity ? new(activity) : null,
-                At: row.Time("at"),
-                Sections: row.TextOrNull("sections") is { } sections
-                    ? JournalJson.Read<ImmutableArray<int>>(sections)
-                    : [],
-                Source: row.TextOrNull("source") is { } source ? new(source) : null,
-                Update: row.TextOrNull("update_id") is { } update ? new(update) : null,
-                Webhook: row.TextOrNull("webhook") is { } webhook ? new(webhook) : null
-            ),
+            ReadNotice,
             cancellation
         );
 
@@ -138,9 +128,8 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
             where.Of(
                 $"""
                 SELECT c.id AS id, c.version AS version, c.profile AS profile, c.closing AS closing, h.hours AS hours
-                FROM centre_row c LEFT JOIN opening_hours h ON h.centre = c.id WHERE {where} ORDER BY c.id LIMIT {where.Value(
-                    (long)limit
-                )}
+                FROM centre_row c LEFT JOIN opening_hours h ON h.centre = c.id
+                WHERE {where} ORDER BY c.id LIMIT {where.Value((long)limit)}
                 """
             ),
             row =>
@@ -148,15 +137,26 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
             cancellation
         );
 
-    private CentreView View(IRow row) =>
-        View(
-            new(row.Text("id")),
-            row.Long("version"),
-            new()
-            {
-                Profile = JournalJson.Read<CentreProfile>(row.Text("profile")),
-                Closing = row.TextOrNull("closing") is { } closing ? JournalJson.Read<CentreClosing>(closing) : null,
-            },
-            clock
+    private CentreView View(IRow row)
+    {
+        Centre centre = new()
+        {
+            Profile = JournalJson.Read<CentreProfile>(row.Text("profile")),
+            Closing = row.TextOrNull("closing") is { } closing ? JournalJson.Read<CentreClosing>(closing) : null,
+        };
+        return View(new(row.Text("id")), row.Long("version"), centre, clock);
+    }
+
+    private static CentreNotice ReadNotice(IRow row) =>
+        new(
+            Seq: row.Long("seq"),
+            Type: row.Text("type"),
+            Consultation: row.TextOrNull("consultation") is { } consultation ? new(consultation) : null,
+            Activity: row.TextOrNull("activity") is { } activity ? new(activity) : null,
+            At: row.Time("at"),
+            Sections: row.TextOrNull("sections") is { } sections ? JournalJson.Read<ImmutableArray<int>>(sections) : [],
+            Source: row.TextOrNull("source") is { } source ? new(source) : null,
+            Update: row.TextOrNull("update_id") is { } update ? new(update) : null,
+            Webhook: row.TextOrNull("webhook") is { } webhook ? new(webhook) : null
         );
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Centres;
@@ -8,7 +9,7 @@ namespace NetworkBackend.Centres;
 /// <summary>A closed centre begins and joins nothing. It can still correct, end and leave what it has.</summary>
 internal static class ClosedCentres
 {
-    private const int MostAskedInMemory = 8;
+    private const int MaxGrainCalls = 8;
 
     /// <summary>True if the centre is closed; false for one that does not exist.</summary>
     public static Task<bool> IsClosed(
@@ -18,7 +19,8 @@ internal static class ClosedCentres
     ) => grains.Centre(centre).IsClosed(cancellation);
 
     /// <summary>
-    /// The closed ones among the organisations that a command names. None for the installation itself, which only follows up what was allowed when it happened.
+    /// The closed centres among the organisations that a command names. Empty for the system's own commands, which only
+    /// complete something that was allowed earlier.
     /// </summary>
     public static async Task<ImmutableArray<OrganisationId>> ClosedAmong(
         this IGrainFactory grains,
@@ -37,7 +39,7 @@ internal static class ClosedCentres
             [] => [],
 
             // The usual case needs no round trip to the database. For many, one query is cheaper than activating them all.
-            { Length: <= MostAskedInMemory } => await AskEach(grains, named, cancellation),
+            { Length: <= MaxGrainCalls } => await AskEach(grains, named, cancellation),
             _ => await grains.CentreQueries.Closed(named, cancellation),
         };
     }
@@ -52,15 +54,17 @@ internal static class ClosedCentres
     )
     {
         var refused = decision.Events.IsDefault ? [] : decision.Events.SelectMany(joining).Intersect(closed).ToArray();
-        return refused.Length == 0
-            ? decision
-            : CentreRefusals.Closed with
-            {
-                Detail =
-                    $"These centres are closed, so they can begin and join nothing: {string.Join(", ", refused)}. "
-                    + "Leave them out, or ask an operator to open them again.",
-            };
+        return refused.Length == 0 ? decision : RefusalFor(refused);
     }
+
+    /// <summary>The refusal <c>centre.closed</c>, with the centres' ids in its text.</summary>
+    public static Refusal RefusalFor(params OrganisationId[] refused) =>
+        CentreRefusals.Closed with
+        {
+            Detail =
+                $"These centres are closed, so they can begin and join nothing: {string.Join(", ", refused)}. "
+                + "Leave them out, or ask an operator to open them again.",
+        };
 
     private static async Task<ImmutableArray<OrganisationId>> AskEach(
         IGrainFactory grains,

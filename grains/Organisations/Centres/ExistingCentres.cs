@@ -6,13 +6,14 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Centres;
 
 /// <summary>
-/// Remembers which centres exist, because they are never deleted. One for the silo: Orleans soon removes an idle stateless worker, with what it knows.
+/// Remembers which centres exist, because they are never deleted. It is a singleton, because a stateless worker would
+/// lose the cache whenever Orleans deactivates it.
 /// </summary>
 internal sealed class ExistingCentres(IReadModel readModel) : ISingleton
 {
     private readonly ConcurrentDictionary<OrganisationId, bool> _known = [];
 
-    /// <summary>Those of the organisations that are no centres.</summary>
+    /// <summary>The ids that belong to no centre.</summary>
     public async Task<ImmutableArray<OrganisationId>> Missing(
         ImmutableArray<OrganisationId> ids,
         CancellationToken cancellation

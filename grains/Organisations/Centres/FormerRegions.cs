@@ -5,38 +5,46 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Centres;
 
-/// <summary>Partners have names of regions in their addresses. A name that no open centre has stands for the centres that had it.</summary>
+/// <summary>Keeps URLs with an old region name working: a region that no open centre has selects the centres that once had it.</summary>
 internal static class FormerRegions
 {
     public const string Table = "former_region";
 
-    public static IEnumerable<Statement> Rows(string centre, string? before, string? after) =>
-        before is null || before == after
-            ? []
-            :
-            [
-                Statement.Of(
-                    $"INSERT INTO former_region (centre, region) VALUES ({centre}, {before}) ON CONFLICT DO NOTHING"
-                ),
-            ];
+    public static IEnumerable<Statement> Rows(string centre, string? before, string? after)
+    {
+        if (before is null || before == after)
+        {
+            return [];
+        }
+
+        return
+        [
+            Statement.Of(
+                $"INSERT INTO former_region (centre, region) VALUES ({centre}, {before}) ON CONFLICT DO NOTHING"
+            ),
+        ];
+    }
 
     public static async Task<ImmutableArray<(OrganisationId Centre, string Region)>> Read(
         IReadModel readModel,
         CancellationToken cancellation
     )
     {
-        var left = await readModel.Query(
+        var former = await readModel.Query(
             $"SELECT centre, region FROM former_region ORDER BY centre, region",
             row => (Centre: new OrganisationId(row.Text("centre")), Region: row.Text("region")),
             cancellation
         );
-        var current = left.IsEmpty
-            ? []
-            : await readModel.Query(
-                $"SELECT DISTINCT region FROM centre_row WHERE closing IS NULL",
-                row => row.TextOrNull("region"),
-                cancellation
-            );
-        return left.RemoveAll(it => current.Any(region => Selection.IsSameRegion(region, it.Region)));
+        if (former.IsEmpty)
+        {
+            return [];
+        }
+
+        var current = await readModel.Query(
+            $"SELECT DISTINCT region FROM centre_row WHERE closing IS NULL",
+            row => row.TextOrNull("region"),
+            cancellation
+        );
+        return former.RemoveAll(it => current.Any(region => Selection.IsSameRegion(region, it.Region)));
     }
 }

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
 using NetworkBackend.Shared.Journals;
@@ -62,7 +63,13 @@ internal sealed record ApiKey
 
     public static string HashOf(string key) => Digest.Of(key);
 
-    public Decision<KeyEvent> Issue(Caller by, KeyRequest request, string hash, KeyContext facts, DateTimeOffset now) =>
+    public Decision<KeyEvent> Issue(
+        Caller by,
+        KeyRequest request,
+        string hash,
+        KeyContext context,
+        DateTimeOffset now
+    ) =>
         Request switch
         {
             not null => KeyRefusals.Exists,
@@ -71,11 +78,7 @@ internal sealed record ApiKey
             _ when request.Organisation is null && request.Role != Role.Operator => by.IsOperator
                 ? KeyRefusals.NoOrganisation
                 : KeyRefusals.NotAllowed,
-            _ when !by.Scopes.IsDefaultOrEmpty
-                    && (
-                        request.Scopes.IsDefaultOrEmpty
-                        || request.Scopes.Except(by.Scopes).Except(Caller.NoPermissions).Any()
-                    ) => KeyRefusals.BeyondOwnScopes,
+            _ when ExceedsScopes(by, request) => KeyRefusals.BeyondOwnScopes,
             _ when request is { Organisation: not null, Role: Role.Operator } => KeyRefusals.OperatorOfAnOrganisation,
             _ when request.Role == Role.None => KeyRefusals.NoRole,
             _ when string.IsNullOrWhiteSpace(request.Label) => KeyRefusals.NoLabel,
@@ -86,11 +89,12 @@ internal sealed record ApiKey
                 KeyRefusals.LinkWithScopes,
             _ when request is { Purpose: KeyPurpose.SignInLink, Person: null, Role: not Role.Operator } =>
                 KeyRefusals.LinkOfNobody,
-            _ when request.Organisation is not null && !facts.OrganisationExists => KeyRefusals.NoSuchOrganisation,
-            _ when request is { Person: not null, Organisation: null } && !facts.PersonExists =>
+            _ when request.Organisation is not null && !context.OrganisationExists => KeyRefusals.NoSuchOrganisation,
+            _ when request is { Person: not null, Organisation: null } && !context.PersonExists =>
                 KeyRefusals.NoSuchPerson,
-            _ when request is { Person: not null, Organisation: not null } && facts.PersonsRole < request.Role =>
+            _ when request is { Person: not null, Organisation: not null } && context.PersonsRole < request.Role =>
                 KeyRefusals.BeyondThePerson,
+            _ when KeyRequestFields.All.Check(request) is { } tooLong => tooLong,
             _ when request.Purpose == KeyPurpose.SignInLink => new KeyIssued(
                 WithoutLabel(request) with
                 {
@@ -118,7 +122,7 @@ internal sealed record ApiKey
             { Role: Role.Operator } when !by.IsOperator => KeyRefusals.NotFound,
             { Purpose: KeyPurpose.Session or KeyPurpose.Passkey } => KeyRefusals.NotFound,
             { Person: { } person } when by.Key != id && by.Person == person => KeyRefusals.NotItself,
-            _ when !Holds(now) => KeyRefusals.Ended,
+            _ when !IsValidAt(now) => KeyRefusals.Ended,
             _ when Successor is not null => KeyRefusals.Rotated,
             _ => new KeyRotated(successor, now + overlap),
         };
@@ -128,14 +132,14 @@ internal sealed record ApiKey
     /// <param name="session">The id of the session's key.</param>
     /// <param name="personsRole">The person's current role; null if the link belongs to no person.</param>
     public Decision<KeyEvent> SignIn(string presented, KeyId session, Role? personsRole, DateTimeOffset now) =>
-        Request?.Purpose != KeyPurpose.SignInLink || !Matches(presented) || personsRole == Role.None || !Holds(now)
+        Request?.Purpose != KeyPurpose.SignInLink || !Matches(presented) || personsRole == Role.None || !IsValidAt(now)
             ? KeyRefusals.LinkEnded
             : new KeyRotated(session, now);
 
     /// <summary>Where the link leads. Whoever has the complete link may know that, also when it no longer works.</summary>
     public Outcome<SignInLinkTarget> LinkTarget(string presented, DateTimeOffset now) =>
         Request is { Purpose: KeyPurpose.SignInLink } request && Matches(presented)
-            ? new SignInLinkTarget(request.Organisation, Holds(now))
+            ? new SignInLinkTarget(request.Organisation, IsValidAt(now))
             : KeyRefusals.LinkEnded;
 
     /// <summary>Registers a passkey of the caller, which signs them in with their current organisation and role.</summary>
@@ -146,6 +150,14 @@ internal sealed record ApiKey
             _ when by.Role == Role.None => KeyRefusals.NotAllowed,
             _ => new KeyIssued(WithoutLabel(request), "", now, passkey),
         };
+
+    /// <summary>The public key of a passkey that is still valid.</summary>
+    public Outcome<string> ValidPasskey(DateTimeOffset now) =>
+        Passkey is { } passkey && IsValidAt(now) ? passkey : KeyRefusals.LinkEnded;
+
+    /// <summary>A passkey signs in while it is valid, and its person still has a role.</summary>
+    public Refusal? CheckPasskeySignIn(Role? personsRole, DateTimeOffset now) =>
+        personsRole == Role.None ? KeyRefusals.LinkEnded : ValidPasskey(now).Refusal;
 
     /// <summary>The permissions of a session: one device, with the person's role at the time of each request.</summary>
     public KeyRequest SessionFor(SessionDevice device, DateTimeOffset now) =>
@@ -158,7 +170,7 @@ internal sealed record ApiKey
         };
 
     /// <summary>True while the key itself is valid: not revoked, expired or replaced.</summary>
-    public bool Holds(DateTimeOffset now) =>
+    public bool IsValidAt(DateTimeOffset now) =>
         Request is { } request && Revoked is null && !(request.Expires <= now) && !(Retires <= now);
 
     /// <summary>
@@ -186,27 +198,31 @@ internal sealed record ApiKey
     /// <summary>Authenticates the caller. The refusal is always the same, so that it reveals nothing about the key.</summary>
     public Outcome<Caller> Authenticate(KeyId id, string presented, Role? personsRole, DateTimeOffset now)
     {
-        return
-            Matches(presented)
-            && Request is { Purpose: not KeyPurpose.SignInLink } request
-            && Holds(now)
-            && personsRole != Role.None
-            ? new Caller(
-                request.Person,
-                request.Organisation,
-                personsRole < request.Role ? personsRole.Value : request.Role,
-                request.Scopes,
-                id
-            )
-            {
-                IsOldSession = request.Purpose == KeyPurpose.Session && now - Issued > RecentSession,
-                FirstKey = First,
-            }
-            : KeyRefusals.Unknown;
+        if (!Matches(presented) || Request is not { Purpose: not KeyPurpose.SignInLink } request)
+        {
+            return KeyRefusals.Unknown;
+        }
+
+        if (!IsValidAt(now) || personsRole == Role.None)
+        {
+            return KeyRefusals.Unknown;
+        }
+
+        var role = personsRole < request.Role ? personsRole.Value : request.Role;
+        return new Caller(request.Person, request.Organisation, role, request.Scopes, id)
+        {
+            IsOldSession = request.Purpose == KeyPurpose.Session && now - Issued > RecentSession,
+            FirstKey = First,
+        };
     }
 
     /// <summary>The label is stored beside the event log, see <see cref="KeyLabels"/>.</summary>
     private static KeyRequest WithoutLabel(KeyRequest request) => request with { Label = "" };
+
+    /// <summary>No scopes means no limit, for the caller as for the new key.</summary>
+    private static bool ExceedsScopes(Caller by, KeyRequest request) =>
+        !by.Scopes.IsDefaultOrEmpty
+        && (request.Scopes.IsDefaultOrEmpty || request.Scopes.Except(by.Scopes).Except(Caller.NoPermissions).Any());
 
     private bool Matches(string presented) =>
         CryptographicOperations.FixedTimeEquals(

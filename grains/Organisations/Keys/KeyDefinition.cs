@@ -30,15 +30,20 @@ internal sealed class KeyDefinition : IAggregateDefinition<ApiKey, KeyEvent>
         };
 
     /// <summary>Without the hash, and without the label that events of earlier releases have.</summary>
-    public KeyEvent Shown(KeyEvent change) =>
-        change is KeyIssued issued
-            ? issued with
-            {
-                Request = issued.Request with { Label = "" },
-                Hash = null!,
-                Passkey = null,
-            }
-            : change;
+    public KeyEvent Shown(KeyEvent change)
+    {
+        if (change is not KeyIssued issued)
+        {
+            return change;
+        }
+
+        return issued with
+        {
+            Request = issued.Request with { Label = "" },
+            Hash = null!,
+            Passkey = null,
+        };
+    }
 
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<ApiKey, KeyEvent> applied) =>
         applied.After.Request?.Organisation is { } organisation ? [organisation] : [];
@@ -48,9 +53,8 @@ internal sealed class KeyDefinition : IAggregateDefinition<ApiKey, KeyEvent>
             Statement.Of(
                 $"""
                 INSERT INTO key_row (id, organisation, person, request, issued, revoked, successor, retires)
-                VALUES ({applied.Id}, {applied.After.Request!.Organisation?.Value}, {applied.After.Request.Person?.Value}, {JournalJson.Write(
-                    applied.After.Request
-                )}, {applied.After.Issued}, {applied.After.Revoked},
+                VALUES ({applied.Id}, {applied.After.Request!.Organisation?.Value}, {applied.After.Request.Person?.Value},
+                  {JournalJson.Write(applied.After.Request)}, {applied.After.Issued}, {applied.After.Revoked},
                   {applied.After.Successor?.Value}, {applied.After.Retires})
                 ON CONFLICT (id) DO UPDATE SET revoked = excluded.revoked, successor = excluded.successor, retires = excluded.retires
                 """

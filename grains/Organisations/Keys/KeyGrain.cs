@@ -1,5 +1,4 @@
 using NetworkBackend.Callers;
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
@@ -15,7 +14,8 @@ internal interface IKeySecrets
     string For(KeyId id, string command);
 }
 
-/// <summary>Reentrant, because every request with this key is authenticated here, and must not wait while another looks up the person's role.</summary>
+/// <summary>Holds one API key, sign-in link, session or passkey, and authenticates requests with it.</summary>
+/// <remarks>Reentrant, because every request with this key is authenticated here, and must not wait while another looks up the person's role.</remarks>
 [GrainType("key"), Reentrant]
 internal sealed class KeyGrain(
     IJournal<ApiKey, KeyEvent> journal,
@@ -46,10 +46,11 @@ internal sealed class KeyGrain(
         return IssueWithSecret(command, request, secret, cancellation);
     }
 
-    public async Task<Outcome<KeyView>> Revoke(Command command, CancellationToken cancellation) =>
-        (await Record(command, it => it.Revoke(command.By, clock.Now()), AppendExtras.None, cancellation)).Select(it =>
-            it.State.View(Id, secret: null, issuedBy: null)
-        );
+    public async Task<Outcome<KeyView>> Revoke(Command command, CancellationToken cancellation)
+    {
+        var outcome = await Record(command, it => it.Revoke(command.By, clock.Now()), AppendExtras.None, cancellation);
+        return outcome.Select(it => it.State.View(Id, secret: null, issuedBy: null));
+    }
 
     public async Task<Outcome<KeyView>> RevokeWithSuccessors(Command command, CancellationToken cancellation)
     {
@@ -104,17 +105,8 @@ internal sealed class KeyGrain(
         if (!outcome.Succeeded)
         {
             // A concurrent request was first. Nobody receives the successor that was issued for this one.
-            await GrainFactory
-                .ApiKey(successor)
-                .Revoke(
-                    command with
-                    {
-                        Id = $"{command.Id}:discarded",
-                        By = Caller.System,
-                        Expected = null,
-                    },
-                    cancellation
-                );
+            var discard = command.Step("discarded") with { By = Caller.System };
+            await GrainFactory.ApiKey(successor).Revoke(discard, cancellation);
         }
 
         return outcome.Select(_ => issued.Value);
@@ -151,15 +143,18 @@ internal sealed class KeyGrain(
         var begun = await GrainFactory
             .ApiKey(session)
             .Succeed(command with { Id = $"{command.Id}:session" }, link.SessionFor(device, clock.Now()), cancellation);
-        var outcome = begun.Succeeded
-            ? await Record(
-                command,
-                it => it.SignIn(presented, session, role, clock.Now()),
-                AppendExtras.None,
-                cancellation
-            )
-            : begun.Refusal;
-        if (begun.Succeeded && outcome is { Succeeded: false, Refusal.Kind: not RefusalKind.InProgress })
+        if (!begun.Succeeded)
+        {
+            return begun.Refusal;
+        }
+
+        var outcome = await Record(
+            command,
+            it => it.SignIn(presented, session, role, clock.Now()),
+            AppendExtras.None,
+            cancellation
+        );
+        if (outcome is { Succeeded: false, Refusal.Kind: not RefusalKind.InProgress })
         {
             // A concurrent request used the same link first.
             await GrainFactory
@@ -218,9 +213,7 @@ internal sealed class KeyGrain(
         var key = Journal.Durable.State;
         ForgetIfUnknown();
 
-        return Task.FromResult<Outcome<string>>(
-            key.Passkey is { } passkey && key.Holds(clock.Now()) ? passkey : KeyRefusals.LinkEnded
-        );
+        return Task.FromResult(key.ValidPasskey(clock.Now()));
     }
 
     public async Task<Outcome<KeyView>> SignInWithPasskey(
@@ -233,9 +226,11 @@ internal sealed class KeyGrain(
         var key = Journal.Durable.State;
         ForgetIfUnknown();
 
-        if (key.Passkey is null || !key.Holds(clock.Now()) || await PersonsRole(key.Request, cancellation) == Role.None)
+        var now = clock.Now();
+        var role = key.ValidPasskey(now).Succeeded ? await PersonsRole(key.Request, cancellation) : null;
+        if (key.CheckPasskeySignIn(role, now) is { } refusal)
         {
-            return KeyRefusals.LinkEnded;
+            return refusal;
         }
 
         command = command with { By = new(key.Request!.Person, key.Request.Organisation, key.Request.Role, [], Id) };
@@ -273,11 +268,11 @@ internal sealed class KeyGrain(
         CancellationToken cancellation
     )
     {
-        var facts = await Facts(request, cancellation);
+        var context = await LoadContext(request, cancellation);
         var hash = ApiKey.HashOf(secret);
         var outcome = await Record(
             command,
-            it => it.Issue(command.By, request, hash, facts, clock.Now()).Unless(KeyRequestFields.All.Check(request)),
+            it => it.Issue(command.By, request, hash, context, clock.Now()),
             Labelled(request),
             cancellation
         );
@@ -339,23 +334,19 @@ internal sealed class KeyGrain(
             _ => null,
         };
 
-    private async Task<KeyContext> Facts(KeyRequest request, CancellationToken cancellation)
+    private async Task<KeyContext> LoadContext(KeyRequest request, CancellationToken cancellation)
     {
         if (request.Organisation is not { } organisation)
         {
-            return new(
-                false,
-                Role.None,
-                request.Person is { } operating && await GrainFactory.Person(operating).IsKnown(cancellation)
-            );
+            var personExists =
+                request.Person is { } operating && await GrainFactory.Person(operating).IsKnown(cancellation);
+            return new(OrganisationExists: false, Role.None, personExists);
         }
 
         var exists = await GrainFactory.HasOrganisation(organisation, cancellation);
-        return new(
-            exists,
-            request.Person is { } person
-                ? await GrainFactory.Person(person).RoleFor(organisation, cancellation)
-                : Role.None
-        );
+        var role = request.Person is { } person
+            ? await GrainFactory.Person(person).RoleFor(organisation, cancellation)
+            : Role.None;
+        return new(exists, role);
     }
 }

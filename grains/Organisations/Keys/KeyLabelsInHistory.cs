@@ -22,24 +22,23 @@ internal sealed class KeyLabelsInHistory(IReadModel readModel) : IErasableDetail
             return events;
         }
 
-        var labels = (
-            await readModel.Query(
-                Statements.In("SELECT id, label FROM key_label WHERE id IN", keys),
-                row => (Id: row.Text("id"), Label: row.Text("label")),
-                cancellation
-            )
-        ).ToDictionary(it => it.Id, it => it.Label, StringComparer.Ordinal);
-        return
-        [
-            .. events.Select(entry =>
-                entry.Type == Issued && labels.TryGetValue(IdIn(entry), out var label)
-                    ? entry with
-                    {
-                        Data = WithLabel(entry.Data, label),
-                    }
-                    : entry
-            ),
-        ];
+        var rows = await readModel.Query(
+            Statements.In("SELECT id, label FROM key_label WHERE id IN", keys),
+            row => (Id: row.Text("id"), Label: row.Text("label")),
+            cancellation
+        );
+        var labels = rows.ToDictionary(it => it.Id, it => it.Label, StringComparer.Ordinal);
+        return [.. events.Select(Labelled)];
+
+        AuditEntry Labelled(AuditEntry entry)
+        {
+            if (entry.Type == Issued && labels.TryGetValue(IdIn(entry), out var label))
+            {
+                return entry with { Data = WithLabel(entry.Data, label) };
+            }
+
+            return entry;
+        }
     }
 
     private static string IdIn(AuditEntry issued) => issued.Stream.Split('/')[1];

@@ -8,6 +8,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Keys;
 
+/// <summary>Lists keys and sessions from the read model.</summary>
 [GrainType("key-queries"), StatelessWorker, Reentrant]
 internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Grain, IKeyQueries
 {
@@ -64,33 +65,24 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
     public async Task<ImmutableArray<KeyView>> Sessions(Caller by, CancellationToken cancellation)
     {
         const string end = "AND k.revoked IS NULL ORDER BY k.id";
-        ImmutableArray<KeyView> keys =
-            by is { Person: { } person, Organisation: { } organisation }
-                ? await readModel.Query(
-                    new Statement(
-                        $"{Select} WHERE k.person = @p0 AND k.organisation = @p1 {end}",
-                        [person.Value, organisation.Value]
-                    ),
-                    View,
-                    cancellation
-                )
-            : by is { IsOperator: true, Person: { } operating }
-                ? await readModel.Query(
-                    new Statement($"{Select} WHERE k.organisation IS NULL AND k.person = @p0 {end}", [operating.Value]),
-                    View,
-                    cancellation
-                )
-            : by.IsOperator
-                ? await readModel.Query(
-                    new Statement($"{Select} WHERE k.organisation IS NULL AND k.person IS NULL {end}", []),
-                    View,
-                    cancellation
-                )
-            : [];
+        Statement? query = by switch
+        {
+            { Person: { } person, Organisation: { } organisation } => new(
+                $"{Select} WHERE k.person = @p0 AND k.organisation = @p1 {end}",
+                [person.Value, organisation.Value]
+            ),
+            { IsOperator: true, Person: { } person } => new(
+                $"{Select} WHERE k.organisation IS NULL AND k.person = @p0 {end}",
+                [person.Value]
+            ),
+            { IsOperator: true } => new($"{Select} WHERE k.organisation IS NULL AND k.person IS NULL {end}", []),
+            _ => null,
+        };
+        var keys = query is null ? [] : await readModel.Query(query, View, cancellation);
         var now = clock.GetUtcNow();
         var signIns = keys.Where(it => it.Request.Purpose is KeyPurpose.Session or KeyPurpose.Passkey);
         List<KeyView> valid = [];
-        foreach (var key in signIns.Where(it => !(it.Request.Expires <= now) && !(it.Retires <= now)))
+        foreach (var key in signIns.Where(it => !HasExpired(it, now)))
         {
             if (!await HasEndedWithAddress(key, cancellation))
             {
@@ -110,20 +102,7 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
             { Person: { } person } => await Operates(readModel, person, clock.GetUtcNow(), cancellation)
                 ? Role.Operator
                 : Role.None,
-            { Key: { } key } => (
-                await readModel.Query(new Statement($"{Select} WHERE k.id = @p0", [key.Value]), View, cancellation)
-            ).SingleOrDefault()
-                is { } of
-            && (
-                of.Request.Purpose == KeyPurpose.Session
-                || (
-                    of.Revoked is null
-                    && !(of.Request.Expires <= clock.GetUtcNow())
-                    && !(of.Retires <= clock.GetUtcNow())
-                )
-            )
-                ? of.Request.Role
-                : Role.None,
+            { Key: { } key } => await RoleOfKey(key, cancellation),
             _ => by.Role,
         };
 
@@ -145,14 +124,15 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
         PersonId person,
         DateTimeOffset now,
         CancellationToken cancellation
-    ) =>
-        (
-            await readModel.Query(
-                $"SELECT request, retires FROM key_row WHERE person = {person.Value} AND organisation IS NULL AND revoked IS NULL",
-                row => Holds(row, now),
-                cancellation
-            )
-        ).Contains(true);
+    )
+    {
+        var areValid = await readModel.Query(
+            $"SELECT request, retires FROM key_row WHERE person = {person.Value} AND organisation IS NULL AND revoked IS NULL",
+            row => Holds(row, now),
+            cancellation
+        );
+        return areValid.Contains(true);
+    }
 
     /// <summary>True while a key that was not revoked is valid.</summary>
     /// <param name="row">With the columns <c>request</c> and <c>retires</c>.</param>
@@ -180,4 +160,17 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
             Retires = row.TimeOrNull("retires"),
             Successor = row.TextOrNull("successor") is { } successor ? new KeyId(successor) : null,
         };
+
+    private async Task<Role> RoleOfKey(KeyId id, CancellationToken cancellation)
+    {
+        var keys = await readModel.Query(new Statement($"{Select} WHERE k.id = @p0", [id.Value]), View, cancellation);
+        return keys.SingleOrDefault() switch
+        {
+            { Request.Purpose: KeyPurpose.Session } session => session.Request.Role,
+            { Revoked: null } key when !HasExpired(key, clock.GetUtcNow()) => key.Request.Role,
+            _ => Role.None,
+        };
+    }
+
+    private static bool HasExpired(KeyView key, DateTimeOffset now) => key.Request.Expires <= now || key.Retires <= now;
 }

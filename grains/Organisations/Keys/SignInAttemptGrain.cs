@@ -1,5 +1,6 @@
 namespace NetworkBackend.Keys;
 
+/// <summary>Holds a WebAuthn challenge in memory for some minutes, so that each response counts once.</summary>
 [GrainType("sign-in-attempt")]
 internal sealed class SignInAttemptGrain(TimeProvider clock) : Grain, ISignInAttemptGrain
 {
@@ -10,7 +11,8 @@ internal sealed class SignInAttemptGrain(TimeProvider clock) : Grain, ISignInAtt
 
     public Task Begin(string asked, CancellationToken cancellation)
     {
-        (this.asked, since) = (asked, clock.GetTimestamp());
+        this.asked = asked;
+        since = clock.GetTimestamp();
         DelayDeactivation(longest);
         return Task.CompletedTask;
     }

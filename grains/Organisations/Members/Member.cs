@@ -1,26 +1,19 @@
 using System.Collections.Immutable;
-using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Networks;
+using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Members;
 
-/// <summary>The events of a member organisation. Their names are stored in the journal permanently.</summary>
-[JsonDerivedType(typeof(MemberCreated), "member.created")]
-[JsonDerivedType(typeof(MemberChanged), "member.changed")]
-[JsonDerivedType(typeof(MemberRedacted), "member.redacted")]
-internal abstract record MemberEvent;
+/// <summary>The facts that <see cref="Member.Put"/> needs from other grains.</summary>
+/// <param name="IsNameTaken">An organisation or a network has the name. Looked up only if <see cref="Member.NeedsUnusedName"/>.</param>
+/// <param name="IsLogoForeign">The new logo is unknown, or the caller may not edit for its owner.</param>
+internal readonly record struct MemberContext(bool IsNameTaken, bool IsLogoForeign);
 
-internal sealed record MemberCreated(MemberProfile Profile) : MemberEvent;
-
-internal sealed record MemberChanged(MemberProfile Profile) : MemberEvent;
-
-/// <summary>The texts of earlier profiles were erased.</summary>
-internal sealed record MemberRedacted(ImmutableArray<string> Hashes) : MemberEvent;
-
-/// <summary>The state of a member organisation.</summary>
+/// <summary>The state of a member organisation, and the rules for changing it. The first rule that applies decides.</summary>
 internal sealed record Member
 {
     public static Member None { get; } = new();
@@ -38,10 +31,19 @@ internal sealed record Member
         "centre",
     ];
 
+    /// <summary>Null until the member is created.</summary>
     public MemberProfile? Profile { get; init; }
 
-    public Decision<MemberEvent> Put(Caller by, OrganisationId id, MemberProfile profile) =>
-        Profile switch
+    /// <summary>Creates the member or replaces its profile. Omitted optional texts and an omitted logo stay unchanged.</summary>
+    /// <remarks>The database adds two rules: the id and the organisation number are unique (<see cref="MemberRows"/>).</remarks>
+    public Decision<MemberEvent> Put(Caller by, OrganisationId id, MemberProfile sent, MemberContext context = default)
+    {
+        var profile = MemberProfileFields.All.KeepOmitted(sent, Profile) with
+        {
+            Logo = Logos.After(sent.Logo, Profile?.Logo),
+        };
+        var hasMunicipalityDates = profile.MunicipalityFrom is not null || profile.MunicipalityTo is not null;
+        return Profile switch
         {
             null when !by.IsOperator => MemberRefusals.NotTheOperator,
             not null when !by.MayLead(id) => MemberRefusals.NotALeader,
@@ -49,17 +51,18 @@ internal sealed record Member
             _ when !Kinds.Contains(profile.Kind) => MemberRefusals.UnknownKind,
             _ when profile.OrganisationNumber is { } number && !OrganisationNumber.IsValid(number) =>
                 MemberRefusals.NotANumber,
-            _ when profile.Municipality is { } code && !(code.Length == 4 && code.All(char.IsAsciiDigit)) =>
-                MemberRefusals.NotAMunicipality,
-            _ when profile
-                    is { Municipality: null, MunicipalityFrom: not null }
-                        or { Municipality: null, MunicipalityTo: not null } => MemberRefusals.NoMunicipality,
+            _ when profile.Municipality is { } code && !IsMunicipalityNumber(code) => MemberRefusals.NotAMunicipality,
+            _ when hasMunicipalityDates && profile.Municipality is null => MemberRefusals.NoMunicipality,
             _ when profile.MunicipalityTo < profile.MunicipalityFrom => MemberRefusals.MunicipalityEndsBeforeItBegins,
             _ when profile.Site is { } site && !HttpUrl.Is(site) => MemberRefusals.NotASite,
+            _ when context.IsNameTaken => MemberRefusals.NameTaken,
+            _ when MemberProfileFields.All.Check(profile, Profile) is { } tooLong => tooLong,
+            _ when context.IsLogoForeign => PictureRefusals.NoSuchLogo,
             null => new MemberCreated(profile),
-            { } now when now == profile => Decision.AlreadySo,
+            _ when profile == Profile => Decision.AlreadySo,
             _ => new MemberChanged(profile),
         };
+    }
 
     /// <summary>True if a leader gives it another name, not just another spelling. Operators may add two municipalities called Våler.</summary>
     public bool NeedsUnusedName(Caller by, string name) =>
@@ -72,4 +75,6 @@ internal sealed record Member
             MemberChanged changed => this with { Profile = changed.Profile },
             _ => this,
         };
+
+    private static bool IsMunicipalityNumber(string code) => code.Length == 4 && code.All(char.IsAsciiDigit);
 }

@@ -1,12 +1,11 @@
 using System.Collections.Immutable;
-using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Members;
 
+/// <summary>Tells the journal how to store the events of a member, and how the audit log describes them.</summary>
 internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEvent>
 {
     public string Name => "member";
@@ -35,7 +34,7 @@ internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEven
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    /// <summary>The erased texts read as empty ones, so the profile is recorded anew without them.</summary>
+    /// <summary>Repeats an erasure after a restore. Erased texts are read as empty, so the profile is recorded again without them.</summary>
     public IEnumerable<MemberEvent> ErasedAgain(RepeatedErasure<Member, MemberEvent> erased) =>
         [
             new MemberRedacted(erased.Hashes),
@@ -44,54 +43,5 @@ internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEven
 
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<Member, MemberEvent> applied) => [new(applied.Id)];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Member, MemberEvent> applied) =>
-        [
-            .. applied.Change is MemberCreated
-                ? [Organisations.Take(applied.Id, "member")]
-                : ImmutableArray<Statement>.Empty,
-            .. applied.Before.Profile?.OrganisationNumber != applied.After.Profile!.OrganisationNumber
-                ? Number(applied)
-                : [],
-            Statement.Of(
-                $"""
-                INSERT INTO member_row (id, version, kind, profile, name_key)
-                VALUES ({applied.Id}, {applied.Version}, {applied.After.Profile.Kind}, {JournalJson.Write(
-                    applied.After.Profile
-                )},
-                  {NetworkNames.KeyOf(applied.After.Profile.Name)})
-                ON CONFLICT (id) DO UPDATE SET version = excluded.version, kind = excluded.kind, profile = excluded.profile,
-                  name_key = excluded.name_key
-                """
-            ),
-            .. applied.Before.Profile is { Kind: var kind } && kind != applied.After.Profile.Kind
-                ? NetworkCounts.IsOfKind(applied.Id, kind, applied.After.Profile.Kind)
-                : [],
-            .. Logos.Rows(Name, applied.Id, applied.Before.Profile?.Logo, applied.After.Profile?.Logo),
-            .. applied.Change is MemberRedacted
-                ? ImmutableArray<Statement>.Empty
-                :
-                [
-                    PublicChanges.Of(
-                        applied.Change is MemberCreated ? "member.created" : "member.changed",
-                        Name,
-                        applied.Id,
-                        applied.Version,
-                        applied.At
-                    ),
-                ],
-        ];
-
-    private static IEnumerable<Statement> Number(AppliedEvent<Member, MemberEvent> applied) =>
-        [
-            Statement.Of($"DELETE FROM organisation_number WHERE organisation = {applied.Id}"),
-            .. applied.After.Profile!.OrganisationNumber is not { } number
-                ? ImmutableArray<Statement>.Empty
-                :
-                [
-                    Statement.Of(
-                        $"INSERT INTO organisation_number (number, organisation) VALUES ({number}, {applied.Id}) ON CONFLICT (number) DO NOTHING",
-                        "member.number_taken"
-                    ),
-                ],
-        ];
+    public ImmutableArray<Statement> Rows(AppliedEvent<Member, MemberEvent> applied) => [.. MemberRows.Of(applied)];
 }

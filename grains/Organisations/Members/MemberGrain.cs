@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
@@ -10,6 +9,7 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Members;
 
 /// <summary>Holds the profile of an organisation that is not a centre, such as a municipality.</summary>
+/// <remarks>The rules are in <see cref="Member"/>.</remarks>
 [GrainType("member")]
 internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, NetworkNames names)
     : EventSourcedGrain<Member, MemberEvent>(journal),
@@ -19,43 +19,39 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
 
     public async Task<Outcome<MemberView>> Put(Command command, MemberProfile profile, CancellationToken cancellation)
     {
-        var bare = profile with
+        var normalised = profile with
         {
             OrganisationNumber = profile.OrganisationNumber is { } number ? OrganisationNumber.Normalise(number) : null,
         };
-        var foreignLogo = await GrainFactory.CheckLogo(
-            command.By,
-            profile.Logo,
-            Journal.Durable.State.Profile?.Logo,
-            cancellation
-        );
+        var storedLogo = Journal.Durable.State.Profile?.Logo;
+        var isLogoForeign = await GrainFactory.IsForeignLogo(command.By, profile.Logo, storedLogo, cancellation);
         var needsUnusedName = Journal.Durable.State.NeedsUnusedName(command.By, profile.Name);
         var isNameTaken = needsUnusedName && await names.IsTaken(profile.Name, cancellation);
+        MemberContext context = new(isNameTaken, isLogoForeign);
+
         var outcome = await RecordAndErase(
             command,
             Decide,
             (_, events) => EraseReplaced(events, cancellation),
-            it => it,
+            revisionOf: it => it,
             cancellation
         );
+
+        // If the transaction finds the name taken, answer with the same text as the decision.
         return outcome.Refusal?.Code == MemberRefusals.NameTaken.Code ? MemberRefusals.NameTaken : outcome.Select(View);
 
         Decision<MemberEvent> Decide(Member member)
         {
-            var whole = MemberProfileFields.All.KeepOmitted(bare, member.Profile) with
+            var decision = member.Put(command.By, Id, normalised, context);
+            if (!needsUnusedName)
             {
-                Logo = Logos.After(bare.Logo, member.Profile?.Logo),
+                return decision;
+            }
+
+            return decision with
+            {
+                Personal = [NetworkNames.RequireUnused(profile.Name, Id)],
             };
-            var decision = member
-                .Put(command.By, Id, whole)
-                .Unless(isNameTaken ? MemberRefusals.NameTaken : null)
-                .Unless(MemberProfileFields.All.Check(whole, member.Profile) ?? foreignLogo);
-            return needsUnusedName
-                ? decision with
-                {
-                    Personal = [.. decision.Personal ?? [], NetworkNames.RequireUnused(whole.Name, Id)],
-                }
-                : decision;
         }
     }
 
@@ -68,8 +64,9 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
         GrainFactory.HouseWatch.LookNow(CancellationToken.None).Ignore();
     }
 
-    private MemberView View(Versioned<Member> of) => new(Id, of.Version, of.State.Profile!);
+    private MemberView View(Versioned<Member> current) => new(Id, current.Version, current.State.Profile!);
 
+    /// <summary>Plans to erase the texts that the new profile replaces, because they can name people.</summary>
     private async Task<ErasurePlan<MemberEvent>> EraseReplaced(
         ImmutableArray<MemberEvent> events,
         CancellationToken cancellation

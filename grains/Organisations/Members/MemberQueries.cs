@@ -4,6 +4,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Members;
 
+/// <summary>Lists and looks up member organisations in the read model.</summary>
 [GrainType("member-queries"), StatelessWorker, Reentrant]
 internal sealed class MemberQueries(IReadModel readModel) : Grain, IMemberQueries
 {
@@ -23,14 +24,15 @@ internal sealed class MemberQueries(IReadModel readModel) : Grain, IMemberQuerie
         );
     }
 
-    public async Task<OrganisationId?> WithNumber(string number, CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"SELECT organisation FROM organisation_number WHERE number = {number}",
-                row => (OrganisationId?)new OrganisationId(row.Text("organisation")),
-                cancellation
-            )
-        ).SingleOrDefault();
+    public async Task<OrganisationId?> WithNumber(string number, CancellationToken cancellation)
+    {
+        var holders = await readModel.Query(
+            $"SELECT organisation FROM organisation_number WHERE number = {number}",
+            row => (OrganisationId?)new OrganisationId(row.Text("organisation")),
+            cancellation
+        );
+        return holders.SingleOrDefault();
+    }
 
     public async Task<ImmutableArray<OrganisationId>> Missing(
         ImmutableArray<OrganisationId> ids,

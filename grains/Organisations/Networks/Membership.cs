@@ -1,41 +1,25 @@
 using System.Collections.Immutable;
-using System.Text.Json.Serialization;
+using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Networks;
 
-/// <summary>The events of a membership. Their names are stored in the journal permanently.</summary>
-[JsonDerivedType(typeof(MemberInvited), "membership.invited")]
-[JsonDerivedType(typeof(MemberApplied), "membership.applied")]
-[JsonDerivedType(typeof(MembershipAgreed), "membership.agreed")]
-[JsonDerivedType(typeof(MemberLeft), "membership.left")]
-[JsonDerivedType(typeof(MembershipRoleChanged), "membership.role_changed")]
-internal abstract record MembershipEvent;
-
-internal sealed record MemberInvited(string Role) : MembershipEvent;
-
-internal sealed record MemberApplied(string Role) : MembershipEvent;
-
-internal sealed record MembershipAgreed(DateOnly Since) : MembershipEvent;
-
-internal sealed record MemberLeft(DateOnly Until) : MembershipEvent;
-
-internal sealed record MembershipRoleChanged(string Role) : MembershipEvent;
-
 /// <summary>Facts that a membership needs for a decision: the state of the network and the organisation, and the caller's permissions.</summary>
 /// <param name="IsClosed">The network's last day has passed.</param>
 /// <param name="ForNetwork">The caller may act for the network: a leader of one of its coordinators, or an operator.</param>
 /// <param name="ForMember">The caller may act for the organisation.</param>
 /// <param name="IsOperator">The caller is an operator, who may import past memberships.</param>
+/// <param name="ClosedCentre">The organisation, if it is a centre that has closed down.</param>
 internal sealed record MembershipContext(
     bool NetworkExists,
     bool IsClosed,
     bool OrganisationExists,
     bool ForNetwork,
     bool ForMember,
-    bool IsOperator
+    bool IsOperator,
+    OrganisationId? ClosedCentre = null
 );
 
 /// <summary>The membership of one organisation in one network.</summary>
@@ -56,92 +40,78 @@ internal sealed record Membership
     /// <summary>The role of the current membership, or of the last one; null if there never was one.</summary>
     public string? TookPartAs { get; init; }
 
-    public Decision<MembershipEvent> Invite(MembershipContext facts, string role) =>
+    /// <summary>The network invites the organisation.</summary>
+    public Decision<MembershipEvent> Invite(MembershipContext context, string role) =>
         State switch
         {
-            _ when Unknown(facts) is { } refusal => refusal,
-            _ when !facts.ForNetwork => MembershipRefusals.NotForTheNetwork,
+            _ when CheckBothExist(context) is { } refusal => refusal,
+            _ when !context.ForNetwork => MembershipRefusals.NotForTheNetwork,
             _ when !Roles.Contains(role) => MembershipRefusals.UnknownRole,
-            _ when facts.IsClosed && !facts.IsOperator => MembershipRefusals.Closed,
+            _ when context.IsClosed && !context.IsOperator => MembershipRefusals.Closed,
             MembershipState.Invited when Role == role => Decision.AlreadySo,
             MembershipState.Active => MembershipRefusals.IsMember,
             MembershipState.Applied => MembershipRefusals.HasApplied,
+            _ when context.ClosedCentre is { } closed => ClosedCentres.RefusalFor(closed),
             _ => new MemberInvited(role),
         };
 
-    public Decision<MembershipEvent> Apply(MembershipContext facts, string role) =>
+    /// <summary>The organisation asks to join.</summary>
+    public Decision<MembershipEvent> Apply(MembershipContext context, string role) =>
         State switch
         {
-            _ when Unknown(facts) is { } refusal => refusal,
-            _ when !facts.ForMember => MembershipRefusals.NotForTheMember,
+            _ when CheckBothExist(context) is { } refusal => refusal,
+            _ when !context.ForMember => MembershipRefusals.NotForTheMember,
             _ when !Roles.Contains(role) => MembershipRefusals.UnknownRole,
-            _ when facts.IsClosed => MembershipRefusals.Closed,
+            _ when context.IsClosed => MembershipRefusals.Closed,
             MembershipState.Applied when Role == role => Decision.AlreadySo,
             MembershipState.Active => MembershipRefusals.IsMember,
             MembershipState.Invited => MembershipRefusals.IsInvited,
+            _ when context.ClosedCentre is { } closed => ClosedCentres.RefusalFor(closed),
             _ => new MemberApplied(role),
         };
 
-    public Decision<MembershipEvent> Accept(MembershipContext facts, DateOnly? since, DateOnly today) =>
+    /// <summary>The organisation accepts an invitation, or the network an application. Only operators can backdate it.</summary>
+    public Decision<MembershipEvent> Accept(MembershipContext context, DateOnly? since, DateOnly today) =>
         State switch
         {
-            _ when Unknown(facts) is { } refusal => refusal,
-            _ when since is not null && !facts.IsOperator => MembershipRefusals.SinceNotAllowed,
+            _ when CheckBothExist(context) is { } refusal => refusal,
+            _ when since is not null && !context.IsOperator => MembershipRefusals.SinceNotAllowed,
             _ when since > today => MembershipRefusals.SinceInTheFuture,
-            MembershipState.Active when facts.ForMember || facts.ForNetwork => Decision.AlreadySo,
-            MembershipState.Invited when !facts.ForMember => MembershipRefusals.NotForTheMember,
-            MembershipState.Applied when !facts.ForNetwork => MembershipRefusals.NotForTheNetwork,
-            MembershipState.Invited or MembershipState.Applied when facts.IsClosed && !facts.IsOperator =>
-                MembershipRefusals.Closed,
-            MembershipState.Invited or MembershipState.Applied when Overlaps(since) => MembershipRefusals.SinceOverlaps,
-            MembershipState.Invited or MembershipState.Applied => new MembershipAgreed(
-                facts.IsOperator ? since ?? today : today
-            ),
-            _ => MembershipRefusals.NothingToAccept,
+            MembershipState.Active when context.ForMember || context.ForNetwork => Decision.AlreadySo,
+            MembershipState.Invited when !context.ForMember => MembershipRefusals.NotForTheMember,
+            MembershipState.Applied when !context.ForNetwork => MembershipRefusals.NotForTheNetwork,
+            not (MembershipState.Invited or MembershipState.Applied) => MembershipRefusals.NothingToAccept,
+            _ when context.IsClosed && !context.IsOperator => MembershipRefusals.Closed,
+            _ when Overlaps(since) => MembershipRefusals.SinceOverlaps,
+            _ when context.ClosedCentre is { } closed => ClosedCentres.RefusalFor(closed),
+            _ => new MembershipAgreed(since ?? today),
         };
 
     /// <summary>
     /// Sets the organisation's role for the network. The network decides the role, even if the application named another one. The membership itself needs the
     /// consent of both sides, except when an operator imports an existing one.
     /// </summary>
-    public Decision<MembershipEvent> Sync(MembershipContext facts, string role, DateOnly? since, DateOnly today) =>
-        State switch
-        {
-            _ when Unknown(facts) is { } refusal => refusal,
-            _ when !facts.ForNetwork => MembershipRefusals.NotForTheNetwork,
-            _ when !Roles.Contains(role) => MembershipRefusals.UnknownRole,
-            _ when since is not null && !facts.IsOperator => MembershipRefusals.SinceNotAllowed,
-            _ when since > today => MembershipRefusals.SinceInTheFuture,
-            _ when facts.IsClosed && !facts.IsOperator => MembershipRefusals.Closed,
-            MembershipState.Active when Role == role => Decision.AlreadySo,
-            MembershipState.Active => new MembershipRoleChanged(role),
-            MembershipState.Invited when !facts.IsOperator && Role == role => Decision.AlreadySo,
-            MembershipState.None or MembershipState.Left or MembershipState.Invited when !facts.IsOperator =>
-                new MemberInvited(role),
-            _ when Overlaps(since) => MembershipRefusals.SinceOverlaps,
-            MembershipState.None or MembershipState.Left => ImmutableArray.Create<MembershipEvent>(
-                new MemberInvited(role),
-                new MembershipAgreed(since ?? today)
-            ),
-            _ when Role == role => new MembershipAgreed(since ?? today),
-            _ => ImmutableArray.Create<MembershipEvent>(
-                new MembershipRoleChanged(role),
-                new MembershipAgreed(since ?? today)
-            ),
-        };
+    public Decision<MembershipEvent> Sync(MembershipContext context, string role, DateOnly? since, DateOnly today)
+    {
+        var decision = AssignRole(context, role, since, today);
+        var joins = decision.Events.Any(it => it is MemberInvited or MembershipAgreed);
+        return joins && context.ClosedCentre is { } closed ? ClosedCentres.RefusalFor(closed) : decision;
+    }
 
-    public Decision<MembershipEvent> ChangeRole(MembershipContext facts, string role, DateOnly today) =>
-        Sync(facts, role, since: null, today)
+    /// <summary>Gives an active member another role.</summary>
+    public Decision<MembershipEvent> ChangeRole(MembershipContext context, string role, DateOnly today) =>
+        AssignRole(context, role, since: null, today)
             .Unless(State == MembershipState.Active ? null : MembershipRefusals.NotFound);
 
-    public Decision<MembershipEvent> Leave(MembershipContext facts, DateOnly today) =>
+    /// <summary>Either side ends the membership, the invitation or the application.</summary>
+    public Decision<MembershipEvent> Leave(MembershipContext context, DateOnly today) =>
         State switch
         {
-            _ when Unknown(facts) is { } refusal => refusal,
-            _ when !facts.ForMember && !facts.ForNetwork => MembershipRefusals.NotForTheMember,
+            _ when CheckBothExist(context) is { } refusal => refusal,
+            _ when !context.ForMember && !context.ForNetwork => MembershipRefusals.NotForTheMember,
             MembershipState.Left => Decision.AlreadySo,
             MembershipState.None => MembershipRefusals.NotFound,
-            _ when facts.IsClosed && !facts.IsOperator => MembershipRefusals.Closed,
+            _ when context.IsClosed && !context.IsOperator => MembershipRefusals.Closed,
             _ => new MemberLeft(today),
         };
 
@@ -185,25 +155,64 @@ internal sealed record Membership
         };
 
     /// <summary>A former member is shown as it was when it left, until it is accepted again.</summary>
-    public Membership ForOutsiders() =>
-        State != MembershipState.Active && Periods is [.., var (since, until)]
-            ? this with
-            {
-                State = MembershipState.Left,
-                Role = TookPartAs!,
-                Since = since,
-                Until = until,
-            }
-            : this;
+    public Membership ForOutsiders()
+    {
+        if (State == MembershipState.Active || Periods is not [.., var (since, until)])
+        {
+            return this;
+        }
+
+        return this with
+        {
+            State = MembershipState.Left,
+            Role = TookPartAs!,
+            Since = since,
+            Until = until,
+        };
+    }
 
     public MembershipView View(NetworkId network, OrganisationId member, long version) =>
         new(network, member, version, Role, State, Since, Until);
 
+    private Decision<MembershipEvent> AssignRole(
+        MembershipContext context,
+        string role,
+        DateOnly? since,
+        DateOnly today
+    ) =>
+        State switch
+        {
+            _ when CheckBothExist(context) is { } refusal => refusal,
+            _ when !context.ForNetwork => MembershipRefusals.NotForTheNetwork,
+            _ when !Roles.Contains(role) => MembershipRefusals.UnknownRole,
+            _ when since is not null && !context.IsOperator => MembershipRefusals.SinceNotAllowed,
+            _ when since > today => MembershipRefusals.SinceInTheFuture,
+            _ when context.IsClosed && !context.IsOperator => MembershipRefusals.Closed,
+            MembershipState.Active when Role == role => Decision.AlreadySo,
+            MembershipState.Active => new MembershipRoleChanged(role),
+            MembershipState.Invited when !context.IsOperator && Role == role => Decision.AlreadySo,
+            MembershipState.None or MembershipState.Left or MembershipState.Invited when !context.IsOperator =>
+                new MemberInvited(role),
+            _ when Overlaps(since) => MembershipRefusals.SinceOverlaps,
+            MembershipState.None or MembershipState.Left => ImmutableArray.Create<MembershipEvent>(
+                new MemberInvited(role),
+                new MembershipAgreed(since ?? today)
+            ),
+            _ when Role == role => new MembershipAgreed(since ?? today),
+            _ => ImmutableArray.Create<MembershipEvent>(
+                new MembershipRoleChanged(role),
+                new MembershipAgreed(since ?? today)
+            ),
+        };
+
     /// <summary>True if the date lies before the end of the previous membership.</summary>
     private bool Overlaps(DateOnly? since) => Periods is [.., { Until: { } until }] && since < until;
 
-    private static Refusal? Unknown(MembershipContext facts) =>
-        !facts.NetworkExists ? NetworkRefusals.NotFound
-        : !facts.OrganisationExists ? MembershipRefusals.NoSuchOrganisation
-        : null;
+    private static Refusal? CheckBothExist(MembershipContext context) =>
+        context switch
+        {
+            { NetworkExists: false } => NetworkRefusals.NotFound,
+            { OrganisationExists: false } => MembershipRefusals.NoSuchOrganisation,
+            _ => null,
+        };
 }

@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
-using NetworkBackend.Changes;
 using NetworkBackend.Members;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Networks;
 
+/// <summary>Tells the journal how to store the events of a membership, and how the audit log describes them.</summary>
 internal sealed class MembershipDefinition : IAggregateDefinition<Membership, MembershipEvent>
 {
     public string Name => "membership";
@@ -21,7 +21,7 @@ internal sealed class MembershipDefinition : IAggregateDefinition<Membership, Me
 
     public string AuditSentence(string id, MembershipEvent change)
     {
-        var (network, member) = Parts(id);
+        var (network, member) = SplitId(id);
         return change switch
         {
             MemberInvited invited => $"invited {member} into the network {network} as {invited.Role}",
@@ -36,42 +36,12 @@ internal sealed class MembershipDefinition : IAggregateDefinition<Membership, Me
     }
 
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<Membership, MembershipEvent> applied) =>
-        [new(Parts(applied.Id).Member)];
+        [new(SplitId(applied.Id).Member)];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Membership, MembershipEvent> applied)
-    {
-        var (network, member) = Parts(applied.Id);
-        return
-        [
-            Statement.Of(
-                $"""
-                INSERT INTO membership_row (network, member, version, role, state, took_part, membership)
-                VALUES ({network}, {member}, {applied.Version}, {applied.After.Role}, {applied.After.State.Word()}, {applied.After.TookPartAs
-                    is not null}, {JournalJson.Write(applied.After)})
-                ON CONFLICT (network, member) DO UPDATE SET version = excluded.version, role = excluded.role, state = excluded.state,
-                  took_part = excluded.took_part, membership = excluded.membership
-                """
-            ),
-            .. applied.Before.TookPartAs == applied.After.TookPartAs
-                ? []
-                : NetworkCounts.TakesPart(network, member, applied.Before.TookPartAs, applied.After.TookPartAs!),
-            .. Public(applied.Change, applied.Before.State) is { } type
-                ? [PublicChanges.Of(type, "membership", applied.Id, applied.Version, applied.At)]
-                : ImmutableArray<Statement>.Empty,
-        ];
-    }
+    public ImmutableArray<Statement> Rows(AppliedEvent<Membership, MembershipEvent> applied) =>
+        [.. MembershipRows.Of(applied)];
 
-    /// <summary>The public change event; null for invitations and applications, which are not public.</summary>
-    private static string? Public(MembershipEvent change, MembershipState before) =>
-        change switch
-        {
-            MembershipAgreed => "membership.agreed",
-            MembershipRoleChanged when before == MembershipState.Active => "membership.role_changed",
-            MemberLeft when before == MembershipState.Active => "membership.left",
-            _ => null,
-        };
-
-    private static (string Network, string Member) Parts(string id)
+    public static (string Network, string Member) SplitId(string id)
     {
         var slash = id.IndexOf('/', StringComparison.Ordinal);
         return (id[..slash], id[(slash + 1)..]);

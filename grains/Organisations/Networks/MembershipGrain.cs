@@ -7,6 +7,7 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Networks;
 
+/// <summary>Holds one organisation's membership in one network: its state, role and periods.</summary>
 [GrainType("membership")]
 internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> journal, TimeProvider clock)
     : EventSourcedGrain<Membership, MembershipEvent>(journal),
@@ -19,67 +20,60 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
     private DateOnly Today => Oslo.DayOf(clock.GetUtcNow());
 
     public Task<Outcome<MembershipView>> Invite(Command command, string role, CancellationToken cancellation) =>
-        Record(command, (it, facts) => it.Invite(facts, role), cancellation);
+        Record(command, (it, context) => it.Invite(context, role), cancellation);
 
     public Task<Outcome<MembershipView>> Apply(Command command, string role, CancellationToken cancellation) =>
-        Record(command, (it, facts) => it.Apply(facts, role), cancellation);
+        Record(command, (it, context) => it.Apply(context, role), cancellation);
 
     public Task<Outcome<MembershipView>> Accept(Command command, DateOnly? since, CancellationToken cancellation) =>
-        Record(command, (it, facts) => it.Accept(facts, since, Today), cancellation);
+        Record(command, (it, context) => it.Accept(context, since, Today), cancellation);
 
     public async Task<SyncedMember> Sync(Command command, string role, DateOnly? since, CancellationToken cancellation)
     {
-        var facts = await Facts(command.By, cancellation);
-        var closed = await GrainFactory.ClosedAmong([Member], command.By, cancellation);
+        var context = await LoadContext(command.By, cancellation);
         var outcome = await Record(
             command,
-            it => it.Sync(facts, role, since, Today).UnlessClosed(closed, Joining),
+            it => it.Sync(context, role, since, Today),
             AppendExtras.Silent,
             cancellation
         );
-        var (result, then) = outcome switch
+        var (result, after) = outcome switch
         {
             { Succeeded: false } => (SyncResult.Refused, Journal.Durable.State),
             { Position: 0 } => (SyncResult.Unchanged, outcome.Value!.State),
-            _ => await Recorded(outcome.Position, facts.IsOperator, cancellation),
+            _ => await Recorded(outcome.Position, context.IsOperator, cancellation),
         };
         return new(
             Member,
             result,
-            then.State,
-            then.State == MembershipState.None ? null : then.Role,
+            after.State,
+            after.State == MembershipState.None ? null : after.Role,
             outcome.Refusal?.Code
         );
     }
 
     public Task<Outcome<MembershipView>> Leave(Command command, CancellationToken cancellation) =>
-        Record(command, (it, facts) => it.Leave(facts, Today), cancellation);
+        Record(command, (it, context) => it.Leave(context, Today), cancellation);
 
     public Task<Outcome<MembershipView>> End(Command command, CancellationToken cancellation) =>
-        Record(command, (it, facts) => KeepCoordinator(it, it.Leave(facts, Today)), cancellation);
+        Record(command, (it, context) => KeepCoordinator(it, it.Leave(context, Today)), cancellation);
 
     public Task<Outcome<MembershipView>> ChangeRole(Command command, string role, CancellationToken cancellation) =>
-        Record(command, (it, facts) => KeepCoordinator(it, it.ChangeRole(facts, role, Today)), cancellation);
+        Record(command, (it, context) => KeepCoordinator(it, it.ChangeRole(context, role, Today)), cancellation);
 
     /// <summary>Each membership is a grain of its own, so only the transaction can know that another coordinator stays.</summary>
     private Decision<MembershipEvent> KeepCoordinator(Membership before, Decision<MembershipEvent> decision)
     {
-        if (
-            decision.Events.IsEmpty || before is not { State: MembershipState.Active, Role: MembershipView.Coordinator }
-        )
+        var isCoordinator = before is { State: MembershipState.Active, Role: MembershipView.Coordinator };
+        if (decision.Events.IsEmpty || !isCoordinator)
         {
             return decision;
         }
 
-        var anotherStays = Statement.Of(
-            $"""
-            UPDATE membership_row SET role = role
-            WHERE network = {Network.Value} AND state = 'active' AND role = 'coordinator' AND member <> {Member.Value}
-                AND member NOT IN (SELECT id FROM centre_row WHERE closing IS NOT NULL)
-            """,
-            "membership.last_coordinator"
-        );
-        return decision with { Personal = [anotherStays] };
+        return decision with
+        {
+            Personal = [MembershipRows.RequireOtherCoordinator(Network, Member)],
+        };
     }
 
     private async Task<Outcome<MembershipView>> Record(
@@ -88,22 +82,13 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
         CancellationToken cancellation
     )
     {
-        var facts = await Facts(command.By, cancellation);
-        var closed = await GrainFactory.ClosedAmong([Member], command.By, cancellation);
-        var outcome = await Record(
-            command,
-            it => decide(it, facts).UnlessClosed(closed, Joining),
-            AppendExtras.None,
-            cancellation
-        );
+        var context = await LoadContext(command.By, cancellation);
+        var outcome = await Record(command, it => decide(it, context), AppendExtras.None, cancellation);
         return outcome.Select(it => it.State.View(Network, Member, it.Version));
     }
 
-    private IEnumerable<OrganisationId> Joining(MembershipEvent change) =>
-        change is MemberInvited or MemberApplied or MembershipAgreed ? [Member] : [];
-
     /// <summary>The result recorded at a position and the state after it, so that a repeated request returns the same.</summary>
-    private async Task<(SyncResult Result, Membership Then)> Recorded(
+    private async Task<(SyncResult Result, Membership After)> Recorded(
         long position,
         bool isOperator,
         CancellationToken cancellation
@@ -113,25 +98,29 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
         {
             if (recorded.Position == position)
             {
-                return (
-                    MembershipSync.ResultOf(
-                        EventJson<MembershipEvent>.Read(recorded.Type, recorded.Payload),
-                        isOperator
-                    ),
-                    after
-                );
+                var change = EventJson<MembershipEvent>.Read(recorded.Type, recorded.Payload);
+                return (MembershipSync.ResultOf(change, isOperator), after);
             }
         }
 
         throw new InvalidOperationException($"{Journal.Stream} has no event at {position}");
     }
 
-    private async Task<MembershipContext> Facts(Caller by, CancellationToken cancellation)
+    private async Task<MembershipContext> LoadContext(Caller by, CancellationToken cancellation)
     {
         // Not from the network's grain, which may be waiting for this one.
         var network = (await GrainFactory.NetworkQueries.Standings([Network], Member, cancellation))[0];
         var exists = await GrainFactory.HasOrganisation(Member, cancellation);
-        var speaks = await GrainFactory.MayActFor(by, Network, cancellation);
-        return new(network.Exists, network.IsClosed, exists, speaks, by.MayLead(Member), by.IsOperator);
+        var actsForNetwork = await GrainFactory.MayActFor(by, Network, cancellation);
+        var closed = await GrainFactory.ClosedAmong([Member], by, cancellation);
+        return new(
+            NetworkExists: network.Exists,
+            IsClosed: network.IsClosed,
+            OrganisationExists: exists,
+            ForNetwork: actsForNetwork,
+            ForMember: by.MayLead(Member),
+            IsOperator: by.IsOperator,
+            ClosedCentre: closed.IsEmpty ? null : Member
+        );
     }
 }

@@ -1,19 +1,9 @@
 using System.Collections.Immutable;
-using System.Text.Json.Serialization;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Networks;
-
-/// <summary>The events of a membership synchronisation. Their names are stored in the journal permanently.</summary>
-[JsonDerivedType(typeof(SyncBegun), "sync.begun")]
-[JsonDerivedType(typeof(SyncFinished), "sync.finished")]
-internal abstract record SyncEvent;
-
-internal sealed record SyncBegun(int Entries) : SyncEvent;
-
-internal sealed record SyncFinished(ImmutableArray<SyncedMember> Results) : SyncEvent;
 
 /// <summary>Facts that a synchronisation needs for a decision.</summary>
 /// <param name="IsClosed">The network's last day has passed.</param>
@@ -38,21 +28,14 @@ internal sealed record MembershipSync
     /// <summary>The result of each entry, in the list's order; null until all are applied.</summary>
     public ImmutableArray<SyncedMember>? Results { get; init; }
 
-    public Decision<SyncEvent> Begin(SyncContext facts, ImmutableArray<SyncEntry> entries, DateOnly today) =>
+    public Decision<SyncEvent> Begin(SyncContext context, ImmutableArray<SyncEntry> entries, DateOnly today) =>
         IsBegun switch
         {
             true => Decision.AlreadySo,
-            _ when !facts.NetworkExists => NetworkRefusals.NotFound,
-            _ when !facts.ForNetwork => MembershipRefusals.NotForTheNetwork,
-            _ when facts.IsClosed && !facts.IsOperator => MembershipRefusals.Closed,
-            _ when Wrong(entries, MembershipRefusals.SinceNotAllowed, it => it.Since is not null && !facts.IsOperator)
-                    is { } refusal => refusal,
-            _ when Wrong(entries, MembershipRefusals.UnknownRole, it => !Membership.Roles.Contains(it.Role))
-                    is { } refusal => refusal,
-            _ when Wrong(entries, MembershipRefusals.SinceInTheFuture, it => it.Since > today) is { } refusal =>
-                refusal,
-            _ when Repeated(entries) is { } refusal => refusal,
-            _ when Unknown(entries, facts.Unknown) is { } refusal => refusal,
+            _ when !context.NetworkExists => NetworkRefusals.NotFound,
+            _ when !context.ForNetwork => MembershipRefusals.NotForTheNetwork,
+            _ when context.IsClosed && !context.IsOperator => MembershipRefusals.Closed,
+            _ when CheckEntries(context, entries, today) is { } refusal => refusal,
             _ => new SyncBegun(entries.Length),
         };
 
@@ -76,19 +59,30 @@ internal sealed record MembershipSync
             _ => this,
         };
 
-    private static Refusal? Repeated(ImmutableArray<SyncEntry> entries)
+    private static Refusal? CheckEntries(SyncContext context, ImmutableArray<SyncEntry> entries, DateOnly today) =>
+        RefuseEntries(entries, MembershipRefusals.SinceNotAllowed, it => it.Since is not null && !context.IsOperator)
+        ?? RefuseEntries(entries, MembershipRefusals.UnknownRole, it => !Membership.Roles.Contains(it.Role))
+        ?? RefuseEntries(entries, MembershipRefusals.SinceInTheFuture, it => it.Since > today)
+        ?? CheckDuplicates(entries)
+        ?? CheckKnown(entries, context.Unknown);
+
+    private static Refusal? CheckDuplicates(ImmutableArray<SyncEntry> entries)
     {
         HashSet<OrganisationId> seen = [];
-        return Wrong(entries, MembershipRefusals.ListedTwice, it => !seen.Add(it.Member));
+        return RefuseEntries(entries, MembershipRefusals.ListedTwice, it => !seen.Add(it.Member));
     }
 
-    private static Refusal? Unknown(ImmutableArray<SyncEntry> entries, ImmutableArray<OrganisationId> unknown)
+    private static Refusal? CheckKnown(ImmutableArray<SyncEntry> entries, ImmutableArray<OrganisationId> unknown)
     {
         var missing = unknown.ToHashSet();
-        return Wrong(entries, MembershipRefusals.NoSuchOrganisation, it => missing.Contains(it.Member));
+        return RefuseEntries(entries, MembershipRefusals.NoSuchOrganisation, it => missing.Contains(it.Member));
     }
 
-    private static Refusal? Wrong(ImmutableArray<SyncEntry> entries, Refusal refusal, Func<SyncEntry, bool> isWrong)
+    private static Refusal? RefuseEntries(
+        ImmutableArray<SyncEntry> entries,
+        Refusal refusal,
+        Func<SyncEntry, bool> isWrong
+    )
     {
         ImmutableArray<int> wrong = [.. entries.Index().Where(it => isWrong(it.Item)).Select(it => it.Index)];
         return wrong.IsEmpty ? null : refusal with { Elements = wrong };

@@ -15,7 +15,7 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
     : Grain,
         IMembershipSyncGrain
 {
-    private const int SideBySide = 16;
+    private const int MaxConcurrentCalls = 16;
 
     private NetworkId Network => new(GrainAccess.IdOf(this.GetPrimaryKeyString()).Split('/')[0]);
 
@@ -26,10 +26,10 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
     )
     {
         DeactivateOnIdle(); // a list is seldom requested again after its retries
-        var facts = await Facts(command.By, entries, cancellation);
+        var context = await LoadContext(command.By, entries, cancellation);
         var begun = await journal.Record(
             command,
-            it => it.Begin(facts, entries, Oslo.DayOf(clock.GetUtcNow())),
+            it => it.Begin(context, entries, Oslo.DayOf(clock.GetUtcNow())),
             AppendExtras.None,
             cancellation
         );
@@ -45,9 +45,8 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
         }
 
         Command finish = new(command.By, $"{command.Id}/finish", command.Fingerprint);
-        return (await journal.Record(finish, it => it.Finish(results), AppendExtras.None, cancellation)).Select(it =>
-            it.State.Results!.Value
-        );
+        var finished = await journal.Record(finish, it => it.Finish(results), AppendExtras.None, cancellation);
+        return finished.Select(it => it.State.Results!.Value);
     }
 
     /// <summary>Applies the caller's own organisation last, because that change can end the caller's permission to act for the network.</summary>
@@ -58,14 +57,11 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
     )
     {
         List<SyncedMember> results = [];
-        foreach (
-            var some in entries
-                .Where(it => it.Member != command.By.Organisation)
-                .Chunk(SideBySide)
-                .Append([.. entries.Where(it => it.Member == command.By.Organisation)])
-        )
+        var others = entries.Where(it => it.Member != command.By.Organisation);
+        SyncEntry[] own = [.. entries.Where(it => it.Member == command.By.Organisation)];
+        foreach (var batch in others.Chunk(MaxConcurrentCalls).Append(own))
         {
-            results.AddRange(await Task.WhenAll(some.Select(it => Apply(command, it, cancellation))));
+            results.AddRange(await Task.WhenAll(batch.Select(it => Apply(command, it, cancellation))));
         }
 
         var places = entries.Index().ToDictionary(it => it.Item.Member, it => it.Index);
@@ -82,7 +78,11 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
                 cancellation
             );
 
-    private async Task<SyncContext> Facts(Caller by, ImmutableArray<SyncEntry> entries, CancellationToken cancellation)
+    private async Task<SyncContext> LoadContext(
+        Caller by,
+        ImmutableArray<SyncEntry> entries,
+        CancellationToken cancellation
+    )
     {
         var network = await GrainFactory.Network(Network).Get(cancellation);
         var unknown = await GrainFactory.MemberQueries.Missing(

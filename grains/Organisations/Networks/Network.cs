@@ -1,6 +1,5 @@
-using System.Collections.Immutable;
-using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
+using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
@@ -9,53 +8,52 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Networks;
 
-/// <summary>The events of a network. Their names are stored in the journal permanently.</summary>
-[JsonDerivedType(typeof(NetworkCreated), "network.created")]
-[JsonDerivedType(typeof(NetworkChanged), "network.changed")]
-[JsonDerivedType(typeof(NetworkRedacted), "network.redacted")]
-internal abstract record NetworkEvent;
-
-/// <param name="Founder">The organisation that becomes its coordinator; null if an operator created it.</param>
-internal sealed record NetworkCreated(NetworkProfile Profile, OrganisationId? Founder = null) : NetworkEvent;
-
-internal sealed record NetworkChanged(NetworkProfile Profile) : NetworkEvent;
-
-/// <summary>The texts of earlier profiles were erased.</summary>
-internal sealed record NetworkRedacted(ImmutableArray<string> Hashes) : NetworkEvent;
-
-/// <summary>Facts that a network needs to decide on a leader's request.</summary>
+/// <summary>The facts that <see cref="Network.Put"/> needs from the clock and from other grains.</summary>
 /// <param name="Today">The day in Norway.</param>
 /// <param name="Coordinates">The caller leads one of its coordinators.</param>
 /// <param name="IsNameTaken">Another network or an organisation has the requested name.</param>
-internal readonly record struct NetworkContext(DateOnly Today, bool Coordinates, bool IsNameTaken);
+/// <param name="IsLogoForeign">The new logo is unknown, or the caller may not edit for its owner.</param>
+/// <param name="ClosedCentre">The caller's organisation, if it is a centre that has closed down.</param>
+internal readonly record struct NetworkContext(
+    DateOnly Today,
+    bool Coordinates,
+    bool IsNameTaken,
+    bool IsLogoForeign = false,
+    OrganisationId? ClosedCentre = null
+);
 
-/// <summary>The state of a network.</summary>
+/// <summary>The state of a network, and the rules for changing it. The first rule that applies decides.</summary>
 internal sealed record Network
 {
     public static Network None { get; } = new();
 
+    /// <summary>Null until the network is created.</summary>
     public NetworkProfile? Profile { get; init; }
 
+    /// <summary>The organisation that started the network; null if an operator did.</summary>
     public OrganisationId? Founder { get; init; }
 
-    public Decision<NetworkEvent> Put(Caller by, NetworkProfile sent, NetworkContext facts = default)
+    /// <summary>Creates the network or replaces its profile. Omitted purpose, contact, logo and <c>MembersPublish</c> stay unchanged.</summary>
+    public Decision<NetworkEvent> Put(Caller by, NetworkProfile sent, NetworkContext context = default)
     {
         var membersPublish = sent.MembersPublish ?? Profile?.MembersPublish;
         var profile = NetworkProfileFields.All.KeepOmitted(sent, Profile) with
         {
-            // Stored as earlier releases did, so that sending their profile back changes nothing.
+            // False is stored as null, as in earlier releases, so that sending their profile back changes nothing.
             MembersPublish = membersPublish is true ? true : null,
             Logo = Logos.After(sent.Logo, Profile?.Logo),
         };
         return Profile switch
         {
-            _ when !by.IsOperator && CheckLeader(by, profile, facts) is { } refusal => refusal,
+            _ when !by.IsOperator && CheckLeader(by, profile, context) is { } refusal => refusal,
             _ when string.IsNullOrWhiteSpace(profile.Name) => NetworkRefusals.NoName,
             _ when profile.To < profile.From => NetworkRefusals.EndsBeforeItBegins,
             _ when profile is { Kind: NetworkKind.Learning, To: null } => NetworkRefusals.NoEnd,
             _ when NetworkProfileFields.All.Check(profile, Profile) is { } tooLong => tooLong,
-            null => new NetworkCreated(profile, by.IsOperator ? null : by.Organisation),
-            { } now when now == profile => Decision.AlreadySo,
+            _ when context.IsLogoForeign => PictureRefusals.NoSuchLogo,
+            null when context.ClosedCentre is { } closed => ClosedCentres.RefusalFor(closed),
+            null => new NetworkCreated(profile, Founder: by.IsOperator ? null : by.Organisation),
+            _ when profile == Profile => Decision.AlreadySo,
             _ => new NetworkChanged(profile),
         };
     }
@@ -72,23 +70,24 @@ internal sealed record Network
             _ => this,
         };
 
-    private Refusal? CheckLeader(Caller by, NetworkProfile profile, NetworkContext facts) =>
+    /// <summary>The rules for everybody except operators.</summary>
+    private Refusal? CheckLeader(Caller by, NetworkProfile profile, NetworkContext context) =>
         Profile switch
         {
             null when by.Role != Role.Leader || profile.Kind == NetworkKind.National => NetworkRefusals.NotTheOperator,
-            { } now when !facts.Coordinates || NeedsOperator(now, profile, facts.Today) =>
+            { } current when !context.Coordinates || NeedsOperator(current, profile, context.Today) =>
                 NetworkRefusals.NotTheOperator,
-            _ when facts.IsNameTaken && IsRenamedBy(profile) => NetworkRefusals.NameTaken,
+            _ when context.IsNameTaken && IsRenamedBy(profile) => NetworkRefusals.NameTaken,
 
             // A mistyped year would close the network, and its leader could not undo that.
-            _ when profile.To < facts.Today => NetworkRefusals.EndsInThePast,
+            _ when profile.To < context.Today => NetworkRefusals.EndsInThePast,
             _ => null,
         };
 
-    private static bool NeedsOperator(NetworkProfile now, NetworkProfile next, DateOnly today)
+    private static bool NeedsOperator(NetworkProfile current, NetworkProfile next, DateOnly today)
     {
-        var isClosed = now.To < today;
-        var changesPeriod = now.From != next.From || now.To != next.To;
-        return isClosed || now.Kind != next.Kind || (now.Kind == NetworkKind.National && changesPeriod);
+        var isClosed = current.To < today;
+        var changesPeriod = current.From != next.From || current.To != next.To;
+        return isClosed || current.Kind != next.Kind || (current.Kind == NetworkKind.National && changesPeriod);
     }
 }

@@ -33,11 +33,10 @@ internal static class NetworkAuthority
         }
 
         var national = await grains.National(cancellation);
-        return (
-            await Task.WhenAll(
-                national.Select(it => grains.NetworkQueries.Coordinates(it.Id, organisation, cancellation))
-            )
-        ).Contains(true);
+        var coordinates = await Task.WhenAll(
+            national.Select(it => grains.NetworkQueries.Coordinates(it.Id, organisation, cancellation))
+        );
+        return coordinates.Contains(true);
     }
 
     /// <summary>The open national networks. Usually there is one.</summary>

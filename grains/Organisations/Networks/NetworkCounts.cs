@@ -10,20 +10,9 @@ namespace NetworkBackend.Networks;
 internal static class NetworkCounts
 {
     /// <summary>Counts an organisation that joins for the first time, or in another role than before.</summary>
-    public static ImmutableArray<Statement> TakesPart(string network, string member, string? before, string role) =>
+    public static ImmutableArray<Statement> CountRole(string network, string member, string? before, string role) =>
         [
-            before is null
-                ? Statement.Of(
-                    $"""
-                    INSERT INTO network_count (network, what, word, number)
-                    SELECT {network}, 'kind', o.kind, 1
-                    FROM (SELECT kind FROM member_row WHERE id = {member} UNION ALL SELECT 'centre' AS kind FROM centre_row WHERE id = {member}) AS o WHERE 1 = 1
-                    ON CONFLICT (network, what, word) DO UPDATE SET number = network_count.number + 1
-                    """
-                )
-                : Statement.Of(
-                    $"UPDATE network_count SET number = number - 1 WHERE network = {network} AND what = 'role' AND word = {before}"
-                ),
+            before is null ? CountKind(network, member) : UncountRole(network, before),
             Statement.Of(
                 $"""
                 INSERT INTO network_count (network, what, word, number) VALUES ({network}, 'role', {role}, 1)
@@ -33,7 +22,7 @@ internal static class NetworkCounts
         ];
 
     /// <summary>Updates the counts after a change of an organisation's kind.</summary>
-    public static ImmutableArray<Statement> IsOfKind(string member, string before, string kind) =>
+    public static ImmutableArray<Statement> ChangeKind(string member, string before, string kind) =>
         [
             Statement.Of(
                 $"""
@@ -49,4 +38,19 @@ internal static class NetworkCounts
                 """
             ),
         ];
+
+    private static Statement CountKind(string network, string member) =>
+        Statement.Of(
+            $"""
+            INSERT INTO network_count (network, what, word, number)
+            SELECT {network}, 'kind', o.kind, 1
+            FROM (SELECT kind FROM member_row WHERE id = {member} UNION ALL SELECT 'centre' AS kind FROM centre_row WHERE id = {member}) AS o WHERE 1 = 1
+            ON CONFLICT (network, what, word) DO UPDATE SET number = network_count.number + 1
+            """
+        );
+
+    private static Statement UncountRole(string network, string role) =>
+        Statement.Of(
+            $"UPDATE network_count SET number = number - 1 WHERE network = {network} AND what = 'role' AND word = {role}"
+        );
 }

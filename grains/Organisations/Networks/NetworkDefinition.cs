@@ -1,14 +1,13 @@
 using System.Collections.Immutable;
-using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Pictures;
-using NetworkBackend.Search;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.Networks;
 
+/// <summary>Tells the journal how to store the events of a network, and how the audit log describes them.</summary>
 internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkEvent>
 {
     public string Name => "network";
@@ -27,6 +26,7 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
 
     public bool HasOutbox => true;
 
+    /// <summary>The message is empty, because <see cref="FounderOutbox"/> reads the founder from the state.</summary>
     public string? MessageFor(Network before, Network after) => before.Founder == after.Founder ? null : "{}";
 
     public Network With(Network state, NetworkEvent change) => state.With(change);
@@ -40,7 +40,7 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    /// <summary>The erased texts read as empty ones, so the profile is recorded anew without them.</summary>
+    /// <summary>Repeats an erasure after a restore. Erased texts are read as empty, so the profile is recorded again without them.</summary>
     public IEnumerable<NetworkEvent> ErasedAgain(RepeatedErasure<Network, NetworkEvent> erased) =>
         [
             new NetworkRedacted(erased.Hashes),
@@ -49,55 +49,5 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
 
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<Network, NetworkEvent> applied) => [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Network, NetworkEvent> applied) =>
-        [
-            Statement.Of(
-                $"""
-                INSERT INTO network_row (id, version, profile, name_key, kind)
-                VALUES ({applied.Id}, {applied.Version}, {JournalJson.Write(applied.After.Profile!)}, {NetworkNames.KeyOf(
-                    applied.After.Profile!.Name
-                )},
-                  {applied.After.Profile!.Kind.Word()})
-                ON CONFLICT (id) DO UPDATE SET version = excluded.version, profile = excluded.profile, name_key = excluded.name_key,
-                  kind = excluded.kind
-                """
-            ),
-            .. applied.Change is NetworkRedacted
-                ? ImmutableArray<Statement>.Empty
-                :
-                [
-                    PublicChanges.Of(
-                        applied.Change is NetworkCreated ? "network.created" : "network.changed",
-                        Name,
-                        applied.Id,
-                        applied.Version,
-                        applied.At
-                    ),
-                ],
-            .. Logos.Rows(Name, applied.Id, applied.Before.Profile?.Logo, applied.After.Profile?.Logo),
-            .. SearchDocument.Rows(
-                $"network/n:{applied.Id}",
-                applied.Id,
-                SearchDocumentOf(applied.Id, applied.Before),
-                SearchDocumentOf(applied.Id, applied.After)
-            ),
-        ];
-
-    private static SearchDocument? SearchDocumentOf(string id, Network of) =>
-        of.Profile is not { } profile
-            ? null
-            : new()
-            {
-                Kind = ThingKind.Network,
-                Texts =
-                [
-                    new(
-                        Language: null,
-                        Hash: null,
-                        profile.Name,
-                        string.Join(" · ", NetworkProfileFields.All.Searched(profile, NetworkProfileFields.Name))
-                    ),
-                ],
-                Networks = [new(id)],
-            };
+    public ImmutableArray<Statement> Rows(AppliedEvent<Network, NetworkEvent> applied) => [.. NetworkRows.Of(applied)];
 }

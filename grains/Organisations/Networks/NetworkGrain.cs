@@ -10,6 +10,7 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Networks;
 
 /// <summary>Holds a network's purpose, goals and period. Each membership has a grain of its own.</summary>
+/// <remarks>The rules are in <see cref="Network"/>.</remarks>
 [GrainType("network")]
 internal sealed class NetworkGrain(
     IJournal<Network, NetworkEvent> journal,
@@ -23,43 +24,30 @@ internal sealed class NetworkGrain(
     public async Task<Outcome<NetworkView>> Put(Command command, NetworkProfile profile, CancellationToken cancellation)
     {
         var by = command.By;
-        var closed = await GrainFactory.ClosedAmong(by.Organisation is { } own ? [own] : [], by, cancellation);
-        NetworkContext facts = new(
-            Today: Oslo.DayOf(clock.GetUtcNow()),
-            Coordinates: await GrainFactory.MayActFor(by, Id, cancellation),
-            IsNameTaken: by.Role == Role.Leader && await names.IsTaken(profile.Name, cancellation)
-        );
-
-        var foreignLogo = await GrainFactory.CheckLogo(
-            command.By,
-            profile.Logo,
-            Journal.Durable.State.Profile?.Logo,
-            cancellation
-        );
+        var context = await LoadContext(by, profile, cancellation);
         var outcome = await RecordAndErase(
             command,
             Decide,
             (_, events) => EraseReplaced(events, cancellation),
-            it => it,
+            revisionOf: it => it,
             cancellation
         );
         await Tell(cancellation);
+
+        // If the transaction finds the name taken, answer with the same text as the decision.
         return outcome.Refusal?.Code == NetworkRefusals.NameTaken.Code
             ? NetworkRefusals.NameTaken
             : outcome.Select(View);
 
         Decision<NetworkEvent> Decide(Network network)
         {
-            var decision = network
-                .Put(by, profile, facts)
-                .Unless(foreignLogo)
-                .UnlessClosed(closed, it => it is NetworkCreated ? closed : []);
-            return by is { Role: Role.Leader, Organisation: { } caller } && network.IsRenamedBy(profile)
-                ? decision with
-                {
-                    Personal = [NetworkNames.RequireUnused(profile.Name, Id, caller)],
-                }
-                : decision;
+            var decision = network.Put(by, profile, context);
+            if (by is { Role: Role.Leader, Organisation: { } caller } && network.IsRenamedBy(profile))
+            {
+                return decision with { Personal = [NetworkNames.RequireUnused(profile.Name, Id, caller)] };
+            }
+
+            return decision;
         }
     }
 
@@ -68,8 +56,23 @@ internal sealed class NetworkGrain(
     public async Task<Outcome<NetworkView>> Get(CancellationToken cancellation) =>
         await Current(cancellation) is { } current ? View(current) : NetworkRefusals.NotFound;
 
-    private NetworkView View(Versioned<Network> of) => NetworkQueries.View(Id, of.Version, of.State.Profile!, clock);
+    private async Task<NetworkContext> LoadContext(Caller by, NetworkProfile profile, CancellationToken cancellation)
+    {
+        var closed = await GrainFactory.ClosedAmong(by.Organisation is { } own ? [own] : [], by, cancellation);
+        var storedLogo = Journal.Durable.State.Profile?.Logo;
+        return new(
+            Today: Oslo.DayOf(clock.GetUtcNow()),
+            Coordinates: await GrainFactory.MayActFor(by, Id, cancellation),
+            IsNameTaken: by.Role == Role.Leader && await names.IsTaken(profile.Name, cancellation),
+            IsLogoForeign: await GrainFactory.IsForeignLogo(by, profile.Logo, storedLogo, cancellation),
+            ClosedCentre: closed is [var centre] ? centre : null
+        );
+    }
 
+    private NetworkView View(Versioned<Network> current) =>
+        NetworkQueries.View(Id, current.Version, current.State.Profile!, clock);
+
+    /// <summary>Plans to erase the texts that the new profile replaces, because they can name people.</summary>
     private async Task<ErasurePlan<NetworkEvent>> EraseReplaced(
         ImmutableArray<NetworkEvent> events,
         CancellationToken cancellation

@@ -7,7 +7,7 @@ namespace NetworkBackend.Networks;
 /// <summary>People trust a name, so a leader cannot give a network or a member one that is in use.</summary>
 internal sealed class NetworkNames(IReadModel readModel) : ISingleton
 {
-    /// <summary>A name without what readers overlook: case, spaces and punctuation.</summary>
+    /// <summary>The form in which names are compared: without case, spaces and punctuation.</summary>
     public static string KeyOf(string name)
     {
         var characters = string.Concat(name.Where(it => !char.IsSurrogate(it) && it < '\uFFFE'));
@@ -15,14 +15,16 @@ internal sealed class NetworkNames(IReadModel readModel) : ISingleton
         return string.Concat(composed.Where(char.IsLetterOrDigit)).ToUpperInvariant();
     }
 
-    /// <summary>Each network is a grain of its own, so only the transaction can know that no other one came first.</summary>
+    /// <summary>
+    /// Changes nothing, but refuses the whole command if the name is in use. Two grains can ask for one name at the same
+    /// time, so only the transaction can know.
+    /// </summary>
     public static Statement RequireUnused(string name, NetworkId network, OrganisationId caller) =>
         Statement.Of(
             $"""
             UPDATE organisation SET kind = kind WHERE id = {caller.Value}
-                AND NOT EXISTS (SELECT 1 FROM network_row n WHERE n.name_key = {KeyOf(
-                name
-            )} AND n.id <> {network.Value})
+                AND NOT EXISTS (SELECT 1 FROM network_row n WHERE n.name_key = {KeyOf(name)}
+                  AND n.id <> {network.Value})
                 AND NOT EXISTS (SELECT 1 FROM member_row m WHERE m.name_key = {KeyOf(name)})
             """,
             NetworkRefusals.NameTaken.Code

@@ -9,6 +9,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Networks;
 
+/// <summary>Lists networks, their memberships and their figures from the read model.</summary>
 [GrainType("network-queries"), StatelessWorker, Reentrant]
 internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) : Grain, INetworkQueries
 {
@@ -23,26 +24,14 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     public Task<ImmutableArray<NetworkView>> List(string? after, int limit, CancellationToken cancellation) =>
         readModel.Query(
             $"SELECT id, version, profile FROM network_row WHERE id > {after ?? ""} ORDER BY id LIMIT {(long)limit}",
-            row =>
-                View(
-                    new(row.Text("id")),
-                    row.Long("version"),
-                    JournalJson.Read<NetworkProfile>(row.Text("profile")),
-                    clock
-                ),
+            ReadNetwork,
             cancellation
         );
 
     public Task<ImmutableArray<NetworkView>> National(CancellationToken cancellation) =>
         readModel.Query(
             $"SELECT id, version, profile FROM network_row WHERE kind = {NetworkKind.National.Word()} ORDER BY id",
-            row =>
-                View(
-                    new(row.Text("id")),
-                    row.Long("version"),
-                    JournalJson.Read<NetworkProfile>(row.Text("profile")),
-                    clock
-                ),
+            ReadNetwork,
             cancellation
         );
 
@@ -86,8 +75,8 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             $"""
             SELECT m.member AS member, m.membership AS membership, o.profile AS organisation, c.profile AS centre
             FROM (SELECT member, membership FROM membership_row
-              WHERE network = {network.Value} AND took_part AND member > {after
-                ?? ""} ORDER BY member LIMIT {(long)limit}) m
+              WHERE network = {network.Value} AND took_part AND member > {after ?? ""}
+              ORDER BY member LIMIT {(long)limit}) m
             LEFT JOIN member_row o ON o.id = m.member LEFT JOIN centre_row c ON c.id = m.member
             ORDER BY m.member
             """,
@@ -102,7 +91,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             row => (What: row.Text("what"), Word: row.Text("word"), Number: row.Long("number")),
             cancellation
         );
-        ImmutableSortedDictionary<string, long> Of(string what) =>
+        ImmutableSortedDictionary<string, long> CountsBy(string what) =>
             counts
                 .Where(it => it.What == what)
                 .ToImmutableSortedDictionary(it => it.Word, it => it.Number, StringComparer.Ordinal);
@@ -112,7 +101,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             cancellation
         );
         var (number, first, last) = updates.FirstOrDefault();
-        return new(Of("kind"), Of("role"), number, first, last);
+        return new(CountsBy("kind"), CountsBy("role"), number, first, last);
     }
 
     public async Task<ImmutableArray<NetworkId>> Missing(ImmutableArray<NetworkId> ids, CancellationToken cancellation)
@@ -133,13 +122,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     {
         var views = await readModel.Query(
             Statements.In("SELECT id, version, profile FROM network_row WHERE id IN", ids.Select(it => it.Value)),
-            row =>
-                View(
-                    new(row.Text("id")),
-                    row.Long("version"),
-                    JournalJson.Read<NetworkProfile>(row.Text("profile")),
-                    clock
-                ),
+            ReadNetwork,
             cancellation
         );
         var joined = await Joined(ids, organisation, cancellation);
@@ -159,21 +142,18 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         CancellationToken cancellation
     ) => !(await Joined(ids, organisation, cancellation)).IsEmpty;
 
-    public async Task<bool> Coordinates(
-        NetworkId network,
-        OrganisationId organisation,
-        CancellationToken cancellation
-    ) =>
-        !(
-            await readModel.Query(
-                $"""
-                SELECT member FROM membership_row
-                WHERE network = {network.Value} AND member = {organisation.Value} AND role = {"coordinator"} AND state = {"active"}
-                """,
-                row => row.Text("member"),
-                cancellation
-            )
-        ).IsEmpty;
+    public async Task<bool> Coordinates(NetworkId network, OrganisationId organisation, CancellationToken cancellation)
+    {
+        var coordinators = await readModel.Query(
+            $"""
+            SELECT member FROM membership_row
+            WHERE network = {network.Value} AND member = {organisation.Value} AND role = {"coordinator"} AND state = {"active"}
+            """,
+            row => row.Text("member"),
+            cancellation
+        );
+        return !coordinators.IsEmpty;
+    }
 
     public Task<ImmutableArray<MembershipView>> MembershipsOf(
         OrganisationId organisation,
@@ -317,11 +297,22 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     private static Participant Participant(IRow row)
     {
         var membership = JournalJson.Read<Membership>(row.Text("membership"));
-        var (name, kind) =
-            row.TextOrNull("organisation") is { } profile && JournalJson.Read<MemberProfile>(profile) is var member
-                ? (member.Name, member.Kind)
-            : row.TextOrNull("centre") is { } centre ? (JournalJson.Read<CentreProfile>(centre).Name, "centre")
-            : throw new InvalidOperationException("a membership of no organisation");
+        var (name, kind) = ReadNameAndKind(row);
         return new(new(row.Text("member")), name, kind, membership.TookPartAs!, membership.Periods);
+    }
+
+    private NetworkView ReadNetwork(IRow row) =>
+        View(new(row.Text("id")), row.Long("version"), JournalJson.Read<NetworkProfile>(row.Text("profile")), clock);
+
+    private static (string Name, string Kind) ReadNameAndKind(IRow row)
+    {
+        if (row.TextOrNull("organisation") is { } profile)
+        {
+            var member = JournalJson.Read<MemberProfile>(profile);
+            return (member.Name, member.Kind);
+        }
+
+        var centre = row.TextOrNull("centre") ?? throw new InvalidOperationException("a membership of no organisation");
+        return (JournalJson.Read<CentreProfile>(centre).Name, "centre");
     }
 }

@@ -7,15 +7,16 @@ namespace NetworkBackend.OpenDoors;
 internal static class ComputedHours
 {
     /// <summary>The same centre with its opening hours as one line, from <see cref="IDoorQueries.Summaries"/>.</summary>
-    public static CentreView With(this CentreView centre, ImmutableArray<HoursLine> hours) =>
-        centre.Profile.Contact?.OpeningHours is { Length: > 0 }
-        || hours.FirstOrDefault(it => it.Centre == centre.Id) is not { } computed
-            ? centre
-            : centre with
-            {
-                Profile = centre.Profile with
-                {
-                    Contact = (centre.Profile.Contact ?? CentreContact.None) with { OpeningHours = computed.Text },
-                },
-            };
+    public static CentreView With(this CentreView centre, ImmutableArray<HoursLine> hours)
+    {
+        var contact = centre.Profile.Contact ?? CentreContact.None;
+        var hasOwnText = contact.OpeningHours is { Length: > 0 };
+        if (hasOwnText || hours.FirstOrDefault(it => it.Centre == centre.Id) is not { } computed)
+        {
+            return centre;
+        }
+
+        contact = contact with { OpeningHours = computed.Text };
+        return centre with { Profile = centre.Profile with { Contact = contact } };
+    }
 }

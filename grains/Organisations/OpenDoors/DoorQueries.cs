@@ -7,6 +7,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.OpenDoors;
 
+/// <summary>Answers which centres are open, and where people can go.</summary>
 [GrainType("door-queries"), StatelessWorker, Reentrant]
 internal sealed class DoorQueries(IReadModel readModel, IHouseSource copy) : Grain, IDoorQueries
 {

@@ -37,13 +37,15 @@ internal static class Forecasts
     }
 
     /// <summary>Without a check, the hours name no next opening either.</summary>
-    private static House InDoubt(House house) =>
-        house.Hours is { Visits: not Visits.NoVisits } hours
-            ? house with
-            {
-                Hours = hours with { Visits = Visits.RingFirst, Checked = null },
-            }
-            : house;
+    private static House InDoubt(House house)
+    {
+        if (house.Hours is { Visits: not Visits.NoVisits } hours)
+        {
+            return house with { Hours = hours with { Visits = Visits.RingFirst, Checked = null } };
+        }
+
+        return house;
+    }
 
     private static CentreForecast Of(House house, DateOnly today)
     {

@@ -40,9 +40,8 @@ internal sealed class HoursDefinition : IAggregateDefinition<OpeningHours, Hours
         [
             Statement.Of(
                 $"""
-                INSERT INTO opening_hours (centre, version, hours) VALUES ({applied.Id}, {applied.Version}, {JournalJson.Write(
-                    applied.After.Hours
-                )})
+                INSERT INTO opening_hours (centre, version, hours)
+                VALUES ({applied.Id}, {applied.Version}, {JournalJson.Write(applied.After.Hours)})
                 ON CONFLICT (centre) DO UPDATE SET version = excluded.version, hours = excluded.hours
                 """
             ),

@@ -10,6 +10,7 @@ using NetworkBackend.Weekly;
 
 namespace NetworkBackend.OpenDoors;
 
+/// <summary>Holds a centre's weekly opening hours and the days that differ.</summary>
 [GrainType("hours")]
 internal sealed class HoursGrain(
     IJournal<OpeningHours, HoursEvent> journal,
@@ -26,10 +27,11 @@ internal sealed class HoursGrain(
 
     public async Task<Outcome<HoursView>> Put(Command command, CentreHours hours, CancellationToken cancellation)
     {
-        if (!Exists && !(await GrainFactory.CentreQueries.Missing([Id], cancellation)).IsEmpty)
+        var isCentre = Exists || (await GrainFactory.CentreQueries.Missing([Id], cancellation)).IsEmpty;
+        if (OpeningHours.CheckOwner(isCentre) is { } notFound)
         {
             ForgetIfUnknown();
-            return CentreRefusals.NotFound;
+            return notFound;
         }
 
         var today = Today;
@@ -40,13 +42,13 @@ internal sealed class HoursGrain(
 
         var stored = await Stored(cancellation);
         hours = CentreHoursFields.All.KeepOmitted(hours, stored);
-        var tooLong = CentreHoursFields.All.Check(hours, stored);
+        HoursContext context = new(hours, stored);
         var texts = HoursTexts.Of(hours);
         var hashed = HoursTexts.Hashed(hours);
         var contact = await ChangeContact(
             command,
             hours,
-            it => it.Put(command.By, Id, hashed, today).Unless(tooLong),
+            it => it.Put(command.By, Id, hashed, today, context),
             cancellation
         );
         if (contact?.Refusal is { } refusal)
@@ -57,7 +59,7 @@ internal sealed class HoursGrain(
 
         var outcome = await Record(
             command,
-            it => it.Put(command.By, Id, hashed, today, contact?.Value).Unless(tooLong),
+            it => it.Put(command.By, Id, hashed, today, context with { Contact = contact?.Value }),
             AppendExtras.None with
             {
                 Texts = texts,
@@ -70,8 +72,8 @@ internal sealed class HoursGrain(
 
     public async Task<Refusal?> Validate(Caller by, CentreHours hours, CancellationToken cancellation)
     {
-        var tooLong = CentreHoursFields.All.Check(hours, await Stored(cancellation));
-        return Journal.Durable.State.Put(by, Id, HoursTexts.Hashed(hours), Today).Unless(tooLong).Refusal;
+        HoursContext context = new(hours, await Stored(cancellation));
+        return Journal.Durable.State.Put(by, Id, HoursTexts.Hashed(hours), Today, context).Refusal;
     }
 
     public async Task<Outcome<HoursView>> AddException(
@@ -117,9 +119,8 @@ internal sealed class HoursGrain(
     public async Task<Outcome<HoursView>> Check(Command command, CancellationToken cancellation)
     {
         var today = Today;
-        return await (
-            await Record(command, it => it.Check(command.By, Id, today), AppendExtras.None, cancellation)
-        ).Then(it => View(it, cancellation));
+        var outcome = await Record(command, it => it.Check(command.By, Id, today), AppendExtras.None, cancellation);
+        return await outcome.Then(it => View(it, cancellation));
     }
 
     public async Task<Outcome<HoursView>> Get(CancellationToken cancellation) =>
@@ -181,11 +182,13 @@ internal sealed class HoursGrain(
             return null;
         }
 
-        return (decide(state).Refusal ?? CommonRefusals.IfStale(command, version)) is { } refusal
-            ? refusal
-            : (await GrainFactory.Centre(Id).ChangeContact(command.Step("contact"), change, cancellation)).Select(it =>
-                change.MadeIn(it.Version)
-            );
+        if ((decide(state).Refusal ?? CommonRefusals.IfStale(command, version)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var centre = await GrainFactory.Centre(Id).ChangeContact(command.Step("contact"), change, cancellation);
+        return centre.Select(it => change.MadeIn(it.Version));
     }
 
     private async Task<CentreHours?> Stored(CancellationToken cancellation) =>
@@ -194,24 +197,23 @@ internal sealed class HoursGrain(
             : null;
 
     /// <summary>Not from the centre's grain, which may be waiting for this one.</summary>
-    private async Task<CentreContact?> ProfileContact(CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"SELECT profile FROM centre_row WHERE id = {IdText}",
-                row => JournalJson.Read<CentreProfile>(row.Text("profile")),
-                cancellation
-            )
-        )
-            .FirstOrDefault()
-            ?.Contact;
-
-    private async Task<HoursView> View(Versioned<OpeningHours> of, CancellationToken cancellation)
+    private async Task<CentreContact?> ProfileContact(CancellationToken cancellation)
     {
-        var hours = await HoursTexts.Read(store, Journal.Stream, of.State.Hours!, cancellation);
+        var profiles = await readModel.Query(
+            $"SELECT profile FROM centre_row WHERE id = {IdText}",
+            row => JournalJson.Read<CentreProfile>(row.Text("profile")),
+            cancellation
+        );
+        return profiles.FirstOrDefault()?.Contact;
+    }
+
+    private async Task<HoursView> View(Versioned<OpeningHours> current, CancellationToken cancellation)
+    {
+        var hours = await HoursTexts.Read(store, Journal.Stream, current.State.Hours!, cancellation);
         var profile = await ProfileContact(cancellation);
         var shown = HoursContact.Shown(hours, profile);
         return new(
-            of.Version,
+            current.Version,
             hours with
             {
                 Telephone = shown.Telephone,

@@ -45,21 +45,30 @@ internal static class HoursSummary
     private static string Days(WeeklyTime time)
     {
         int[] days = [.. time.Days.Select(it => week.IndexOf(it)).Distinct().Order()];
-        var rhythm =
-            time.OfMonth is { } of ? $"{weeksOfMonth[(int)of]} "
-            : time.Every == 2 ? "annenhver "
-            : "";
-        var listed =
-            days.Length > 2 && days[^1] - days[0] == days.Length - 1 ? $"{names[days[0]]} til {names[days[^1]]}"
-            : days.Length > 1 ? $"{string.Join(", ", days[..^1].Select(it => names[it]))} og {names[days[^1]]}"
-            : names[days[0]];
+        var rhythm = time switch
+        {
+            { OfMonth: { } weekOfMonth } => $"{weeksOfMonth[(int)weekOfMonth]} ",
+            { Every: 2 } => "annenhver ",
+            _ => "",
+        };
+        var listed = days.Length switch
+        {
+            > 2 when days[^1] - days[0] == days.Length - 1 => $"{names[days[0]]} til {names[days[^1]]}",
+            > 1 => $"{string.Join(", ", days[..^1].Select(it => names[it]))} og {names[days[^1]]}",
+            _ => names[days[0]],
+        };
         return $"{rhythm}{listed}{(time.OfMonth is null ? "" : " i måneden")}";
     }
 
-    private static string Times(WeeklyTime time) =>
-        time.Ends != TimeOnly.MinValue ? $"kl. {Time(time.Starts)}–{Time(time.Ends)}"
-        : time.Starts == TimeOnly.MinValue ? "hele døgnet"
-        : $"kl. {Time(time.Starts)}–24";
+    private static string Times(WeeklyTime time)
+    {
+        if (time.Ends != TimeOnly.MinValue)
+        {
+            return $"kl. {Time(time.Starts)}–{Time(time.Ends)}";
+        }
+
+        return time.Starts == TimeOnly.MinValue ? "hele døgnet" : $"kl. {Time(time.Starts)}–24";
+    }
 
     private static string Time(TimeOnly time) =>
         time.ToString(time.Minute == 0 ? "%H" : "H.mm", CultureInfo.InvariantCulture);

@@ -1,6 +1,9 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
+using NetworkBackend.Centres;
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Weekly;
 
@@ -26,6 +29,12 @@ internal sealed record HoursChecked(DateOnly On) : HoursEvent;
 /// <param name="On">The day on which days that differed long ago were forgotten.</param>
 internal sealed record HoursTidied(DateOnly On) : HoursEvent;
 
+/// <summary>The facts that <see cref="OpeningHours.Put"/> needs. The state has only hashes, so the texts come from here.</summary>
+/// <param name="Sent">The new hours with their texts.</param>
+/// <param name="Stored">The current hours with their texts; null if there are none.</param>
+/// <param name="Contact">What the new hours have changed in the centre's profile; null for nothing.</param>
+internal readonly record struct HoursContext(CentreHours? Sent, CentreHours? Stored, ContactChanged? Contact = null);
+
 /// <summary>The state of a centre's opening hours.</summary>
 internal sealed record OpeningHours
 {
@@ -37,17 +46,21 @@ internal sealed record OpeningHours
     /// <summary>The latest version of the centre whose new telephone number or address the version of the hours accounts for.</summary>
     public long CentreVersion { get; init; }
 
+    /// <summary>Only centres have opening hours.</summary>
+    public static Refusal? CheckOwner(bool isCentre) => isCentre ? null : CentreRefusals.NotFound;
+
     /// <summary>Replaces the hours. Changing them is not checking them: the date stays, unless a newer one is given.</summary>
     /// <param name="hours">The hours. Their telephone number and address are not stored here.</param>
-    /// <param name="contact">What they have changed in the centre's profile; null for nothing.</param>
+    /// <remarks><see cref="CheckOwner"/> comes first, before the journal looks for a repeated command.</remarks>
     public Decision<HoursEvent> Put(
         Caller by,
         OrganisationId centre,
         CentreHours hours,
         DateOnly today,
-        ContactChanged? contact = null
+        HoursContext context = default
     )
     {
+        var contact = context.Contact;
         var kept = contact is null ? Hours : Hours?.Following(contact);
         var stepFree = hours.StepFree ?? Hours?.StepFree;
         var complete = hours with
@@ -72,6 +85,11 @@ internal sealed record OpeningHours
             return HoursRefusals.CheckedLater;
         }
 
+        if (context.Sent is { } sent && CentreHoursFields.All.Check(sent, context.Stored) is { } tooLong)
+        {
+            return tooLong;
+        }
+
         var hasNewContact = contact?.CentreVersion > CentreVersion;
         return complete == Hours && !hasNewContact
             ? Decision.AlreadySo
@@ -86,10 +104,13 @@ internal sealed record OpeningHours
 
     /// <summary>Confirms that all of it is right today.</summary>
     public Decision<HoursEvent> Check(Caller by, OrganisationId centre, DateOnly today) =>
-        !by.MayEditFor(centre) ? HoursRefusals.NotAnEditor
-        : Hours is null ? HoursRefusals.NotFound
-        : Hours.Checked == today ? Decision.AlreadySo
-        : new HoursChecked(today);
+        Hours switch
+        {
+            _ when !by.MayEditFor(centre) => HoursRefusals.NotAnEditor,
+            null => HoursRefusals.NotFound,
+            _ when Hours.Checked == today => Decision.AlreadySo,
+            _ => new HoursChecked(today),
+        };
 
     /// <summary>Forgets days that differed long ago.</summary>
     public Decision<HoursEvent> Tidy(DateOnly today) =>

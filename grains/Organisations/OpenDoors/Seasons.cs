@@ -9,20 +9,28 @@ internal static class Seasons
     private const int WeeksBeforeEaster = 4;
 
     /// <summary>The question that a centre has not answered; null if there is none today.</summary>
-    public static SeasonQuestion? Question(CentreHours hours, DateOnly today) =>
-        hours.Visits == Visits.NoVisits || hours.Week.Times.IsEmpty ? null
-        : AskedOn(today) is { } question && !IsAnswered(hours.Week, question) ? question
-        : null;
+    public static SeasonQuestion? Question(CentreHours hours, DateOnly today)
+    {
+        if (hours.Visits == Visits.NoVisits || hours.Week.Times.IsEmpty)
+        {
+            return null;
+        }
+
+        return AskedOn(today) is { } question && !IsAnswered(hours.Week, question) ? question : null;
+    }
 
     /// <summary>The season that the desk asks about on a day; null for none.</summary>
     public static SeasonQuestion? AskedOn(DateOnly today)
     {
         var easter = PublicHolidays.EasterOf(today.Year);
-        return today.Month == 12 ? new(Season.Christmas, new(today.Year, 12, 24), new(today.Year + 1, 1, 1))
-            : today.Month is 6 or 7 ? new(Season.Summer, new(today.Year, 7, 1), new(today.Year, 7, 31))
-            : today >= easter.AddDays(-7 * WeeksBeforeEaster) && today < easter
-                ? new(Season.Easter, easter.AddDays(-6), easter.AddDays(1))
-            : null;
+        var isBeforeEaster = today >= easter.AddDays(-7 * WeeksBeforeEaster) && today < easter;
+        return today.Month switch
+        {
+            12 => new(Season.Christmas, new(today.Year, 12, 24), new(today.Year + 1, 1, 1)),
+            6 or 7 => new(Season.Summer, new(today.Year, 7, 1), new(today.Year, 7, 31)),
+            _ when isBeforeEaster => new(Season.Easter, easter.AddDays(-6), easter.AddDays(1)),
+            _ => null,
+        };
     }
 
     /// <summary>True if the centre has said something about the season, and no day of it is left open.</summary>

@@ -27,10 +27,15 @@ internal sealed record House(OrganisationId Id, CentreProfile Profile, CentreHou
     public DateTimeOffset Changed { get; init; }
 
     /// <summary>The distance in kilometres. Without it, a centre of the same region counts as near.</summary>
-    public double DistanceTo(House other) =>
-        Place is { } here && other.Place is { } there ? here.DistanceTo(there)
-        : Profile.Region == other.Profile.Region ? 0
-        : double.MaxValue;
+    public double DistanceTo(House other)
+    {
+        if (Place is { } here && other.Place is { } there)
+        {
+            return here.DistanceTo(there);
+        }
+
+        return Profile.Region == other.Profile.Region ? 0 : double.MaxValue;
+    }
 }
 
 /// <summary>All centres' doors at a moment, each computed once: which are open, and which are near. Immutable.</summary>
@@ -82,7 +87,8 @@ internal sealed class Street
                 .Select(it => it.Door),
         ];
         positions = Doors.Index().ToFrozenDictionary(it => it.Item.Centre, it => it.Index);
-        (computed, ChangesAt) = (now, Doors.Select(it => it.ChangesAt).Append(Oslo.EndOf(Oslo.DayOf(now))).Min());
+        computed = now;
+        ChangesAt = Doors.Select(it => it.ChangesAt).Append(Oslo.EndOf(Oslo.DayOf(now))).Min();
 
         Door WithNeighbours(House house, Door door) =>
             door with

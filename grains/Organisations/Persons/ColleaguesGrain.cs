@@ -5,7 +5,8 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Persons;
 
-/// <summary>Not a part of the person's grain, because the key asks that one for the role.</summary>
+/// <summary>Registers a colleague and issues their sign-in link.</summary>
+/// <remarks>The person's grain cannot do this: the new key asks it for the role, which would deadlock.</remarks>
 [GrainType("colleagues"), StatelessWorker, Reentrant]
 internal sealed class ColleaguesGrain : Grain, IColleaguesGrain
 {

@@ -21,18 +21,19 @@ internal sealed class Identities(IReadModel readModel, IEventStore store, ISeali
     /// <summary>To whom an identity is linked; null for nobody.</summary>
     /// <param name="identity">The identity, in the format of <see cref="IPersonGrain.LinkIdentity"/>.</param>
     /// <param name="cancellation">Cancels the wait.</param>
-    public async Task<IdentityLink?> Linked(string identity, CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"SELECT person, organisation, credential FROM identity WHERE identity = {Of(identity)} OR identity = {identity}",
-                row => new IdentityLink(
-                    new(row.Text("person")),
-                    row.TextOrNull("organisation") is { } organisation ? new OrganisationId(organisation) : null,
-                    row.Text("credential")
-                ),
-                cancellation
-            )
-        ).FirstOrDefault();
+    public async Task<IdentityLink?> Linked(string identity, CancellationToken cancellation)
+    {
+        var links = await readModel.Query(
+            $"SELECT person, organisation, credential FROM identity WHERE identity = {Of(identity)} OR identity = {identity}",
+            row => new IdentityLink(
+                new(row.Text("person")),
+                row.TextOrNull("organisation") is { } organisation ? new OrganisationId(organisation) : null,
+                row.Text("credential")
+            ),
+            cancellation
+        );
+        return links.FirstOrDefault();
+    }
 
     /// <summary>Links an identity to a person. Fails if it is linked already.</summary>
     /// <param name="organisation">The only organisation for which it counts; null for all.</param>
@@ -40,12 +41,8 @@ internal sealed class Identities(IReadModel readModel, IEventStore store, ISeali
         Statement.Of(
             $"""
             INSERT INTO identity (identity, person, issuer, organisation, credential)
-            VALUES ({Of(
-                identity
-            )}, {person.Value}, {issuer}, {organisation?.Value}, {RandomNumberGenerator.GetHexString(
-                32,
-                lowercase: true
-            )})
+            VALUES ({Of(identity)}, {person.Value}, {issuer}, {organisation?.Value},
+              {RandomNumberGenerator.GetHexString(32, lowercase: true)})
             ON CONFLICT (identity) DO NOTHING
             """,
             PersonRefusals.IdentityTaken.Code
@@ -61,27 +58,22 @@ internal sealed class Identities(IReadModel readModel, IEventStore store, ISeali
     /// <summary>Replaces the plain hashes of earlier releases by keyed ones. Safe to repeat, and to run in several processes at once.</summary>
     public async Task Rehash(CancellationToken cancellation)
     {
-        while (
-            await readModel.Query(
+        while (true)
+        {
+            var plain = await readModel.Query(
                 $"SELECT identity FROM identity WHERE identity NOT LIKE {Keyed + "%"} LIMIT {(long)Batch}",
                 row => row.Text("identity"),
                 cancellation
-            )
-                is { IsEmpty: false } plain
-        )
-        {
-            await store.Write(
-                [
-                    .. plain.Select(it =>
-                        Statement.Of($"UPDATE identity SET identity = {Of(it)} WHERE identity = {it}") with
-                        {
-                            Erases = true,
-                        }
-                    ),
-                ],
-                clock.GetUtcNow(),
-                cancellation
             );
+            if (plain.IsEmpty)
+            {
+                return;
+            }
+
+            var updates = plain.Select(hash =>
+                Statement.Erasing($"UPDATE identity SET identity = {Of(hash)} WHERE identity = {hash}")
+            );
+            await store.Write([.. updates], clock.GetUtcNow(), cancellation);
         }
     }
 

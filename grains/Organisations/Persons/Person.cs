@@ -87,7 +87,7 @@ internal sealed record Person
     /// <summary>
     /// Why the caller may not see the person's details; null if they may. The organisation that registered the person may until they act elsewhere.
     /// </summary>
-    public Refusal? Hidden(Caller by, PersonId id, bool operates) =>
+    public Refusal? CheckVisible(Caller by, PersonId id, bool operates) =>
         by.Organisation switch
         {
             _ when !IsRegistered => PersonRefusals.NotFound,
@@ -129,7 +129,7 @@ internal sealed record Person
     /// another organisation.
     /// </summary>
     public Decision<PersonEvent> Correct(Caller by, PersonId id, PersonCorrection correction, bool operates) =>
-        Hidden(by, id, operates) switch
+        CheckVisible(by, id, operates) switch
         {
             { } refusal => refusal,
             _ when !by.IsOperator && ActsElsewhere(by.Organisation, operates) => PersonRefusals.NotOneself,
@@ -185,7 +185,7 @@ internal sealed record Person
         bool operates,
         DateTimeOffset now
     ) =>
-        Hidden(by, id, operates) switch
+        CheckVisible(by, id, operates) switch
         {
             { } refusal => refusal,
             _ when by.Person != id && !(by.IsOperator && (operates || Authorities.Length > 1)) =>
@@ -200,7 +200,7 @@ internal sealed record Person
         };
 
     public Decision<PersonEvent> UnlinkIdentity(Caller by, PersonId id, string issuer, bool operates) =>
-        Hidden(by, id, operates) switch
+        CheckVisible(by, id, operates) switch
         {
             { } refusal => refusal,
             _ when !by.IsOperator && ActsElsewhere(by.Organisation, operates) => PersonRefusals.NotOneself,
@@ -266,13 +266,17 @@ internal sealed record Person
 
     /// <summary>Also for leaders of the organisation that registered the person, if the person acts for no organisation.</summary>
     public Decision<PersonEvent> Erase(Caller by, PersonId id, bool operates) =>
-        Hidden(by, id, operates) switch
+        CheckVisible(by, id, operates) switch
         {
             { } refusal => refusal,
             _ when !IsOwn(by, id, operates) && !Authorities.IsEmpty => PersonRefusals.NotOneself,
             _ when IsErased => Decision.AlreadySo,
             _ => new PersonErased(),
         };
+
+    /// <summary>Refuses an export of the data unless <see cref="IsOwn"/> holds.</summary>
+    public Refusal? CheckExport(Caller by, PersonId id, bool operates) =>
+        IsOwn(by, id, operates) ? null : CheckVisible(by, id, operates) ?? PersonRefusals.NotOneself;
 
     public Person With(PersonEvent change) =>
         change switch

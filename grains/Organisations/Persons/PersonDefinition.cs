@@ -59,9 +59,8 @@ internal sealed class PersonDefinition : IAggregateDefinition<Person, PersonEven
             [
                 Statement.Of(
                     $"""
-                    INSERT INTO authority_row (organisation, person, role) VALUES ({granted.Organisation.Value}, {applied.Id}, {RoleName.Of(
-                        granted.Role
-                    )})
+                    INSERT INTO authority_row (organisation, person, role)
+                    VALUES ({granted.Organisation.Value}, {applied.Id}, {RoleName.Of(granted.Role)})
                     ON CONFLICT (organisation, person) DO UPDATE SET role = excluded.role
                     """
                 ),

@@ -10,6 +10,7 @@ using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Persons;
 
+/// <summary>Holds a person's roles and ways to sign in. Name and e-mail address are stored outside the event log.</summary>
 [GrainType("person")]
 internal sealed class PersonGrain(
     IJournal<Person, PersonEvent> journal,
@@ -31,11 +32,11 @@ internal sealed class PersonGrain(
         CancellationToken cancellation
     )
     {
-        GrantContext facts = new(await GrainFactory.HasOrganisation(authority.Organisation, cancellation));
+        GrantContext context = new(await GrainFactory.HasOrganisation(authority.Organisation, cancellation));
         return await Register(
             command,
             details,
-            it => it.RegisterAs(command.By, details, authority, facts),
+            it => it.RegisterAs(command.By, details, authority, context),
             cancellation
         );
     }
@@ -46,29 +47,18 @@ internal sealed class PersonGrain(
         CancellationToken cancellation
     )
     {
-        ImmutableArray<Statement> personal =
-        [
-            .. correction.Name is { } name
-                ? new[]
-                {
-                    Statement.Of($"UPDATE person SET name = {name} WHERE id = {Id.Value}") with
-                    {
-                        Erases = true,
-                    },
-                }
-                : [],
-            .. correction.Email is { } email
-                ? new[]
-                {
-                    Statement.Of(
-                        $"UPDATE person SET email = {(email.Length == 0 ? null : email)} WHERE id = {Id.Value}"
-                    ) with
-                    {
-                        Erases = true,
-                    },
-                }
-                : [],
-        ];
+        ImmutableArray<Statement> personal = [];
+        if (correction.Name is { } name)
+        {
+            personal = personal.Add(Statement.Erasing($"UPDATE person SET name = {name} WHERE id = {Id.Value}"));
+        }
+
+        if (correction.Email is not null)
+        {
+            var email = correction.Email.Length == 0 ? null : correction.Email;
+            personal = personal.Add(Statement.Erasing($"UPDATE person SET email = {email} WHERE id = {Id.Value}"));
+        }
+
         var operates = await Operates(command.By, cancellation);
         var outcome = await Record(
             command,
@@ -113,7 +103,7 @@ internal sealed class PersonGrain(
         ForgetIfUnknown();
 
         var operates = await Operates(by, cancellation);
-        return Journal.Durable.State.Hidden(by, Id, operates) is { } refusal
+        return Journal.Durable.State.CheckVisible(by, Id, operates) is { } refusal
             ? refusal
             : await View(Journal.Durable, by, cancellation);
     }
@@ -122,9 +112,9 @@ internal sealed class PersonGrain(
     {
         var operates = await Operates(by, cancellation);
         var durable = Journal.Durable;
-        if (!durable.State.IsOwn(by, Id, operates))
+        if (durable.State.CheckExport(by, Id, operates) is { } refusal)
         {
-            return durable.State.Hidden(by, Id, operates) ?? PersonRefusals.NotOneself;
+            return refusal;
         }
 
         var keys = await KeyQueries.Of(readModel, Id, cancellation);
@@ -133,13 +123,13 @@ internal sealed class PersonGrain(
             SELECT position, at, type, stream, person, organisation, role FROM journal
             WHERE (person = {Id.Value} OR stream = {Journal.Stream}) AND position < {before} ORDER BY position DESC LIMIT {(long)limit}
             """,
-            Act,
+            ReadAct,
             cancellation
         );
         var unsaved = await UnsavedTextGrain.Of(readModel, Id, null, cancellation);
 
         // A leader can make a key in a colleague's name, and must not read with it what belongs to an earlier employer.
-        bool IsShown(OrganisationId? of) => by.IsOperator || of == by.Organisation;
+        bool IsShown(OrganisationId? owner) => by.IsOperator || owner == by.Organisation;
         return new PersonExport(
             await View(durable, by, cancellation),
             [.. keys.Where(it => IsShown(it.Request.Organisation))],
@@ -156,24 +146,12 @@ internal sealed class PersonGrain(
         // The registration's fingerprint was derived from the name and e-mail address, so it is erased too.
         ImmutableArray<Statement> personal =
         [
-            Statement.Of($"UPDATE person SET name = NULL, email = NULL WHERE id = {Id.Value}") with
-            {
-                Erases = true,
-            },
-            Statement.Of(
+            Statement.Erasing($"UPDATE person SET name = NULL, email = NULL WHERE id = {Id.Value}"),
+            Statement.Erasing(
                 $"UPDATE command SET fingerprint = '' WHERE stream = {Journal.Stream} AND id <> {command.Id}"
-            ) with
-            {
-                Erases = true,
-            },
-            Statement.Of($"DELETE FROM identity WHERE person = {Id.Value}") with
-            {
-                Erases = true,
-            },
-            Statement.Of($"DELETE FROM attention WHERE person = {Id.Value}") with
-            {
-                Erases = true,
-            },
+            ),
+            Statement.Erasing($"DELETE FROM identity WHERE person = {Id.Value}"),
+            Statement.Erasing($"DELETE FROM attention WHERE person = {Id.Value}"),
             SignInAddressRows.Forget(Id),
             UnsavedTextGrain.Forget(Id),
             .. KeyLabels.Forget(Id),
@@ -193,10 +171,12 @@ internal sealed class PersonGrain(
     {
         var linked = await identities.Linked(identity, cancellation);
         var organisation = command.By.Organisation;
-        ImmutableArray<Statement> link =
-            linked is null ? [identities.Link(identity, Id, issuer, organisation)]
-            : linked.Person == Id && !linked.CountsFor(organisation) ? [identities.Move(identity, organisation)]
-            : [];
+        ImmutableArray<Statement> link = linked switch
+        {
+            null => [identities.Link(identity, Id, issuer, organisation)],
+            _ when linked.Person == Id && !linked.CountsFor(organisation) => [identities.Move(identity, organisation)],
+            _ => [],
+        };
         var operates = await KeyQueries.Operates(readModel, Id, clock.GetUtcNow(), cancellation); // an operator needs to know it, too
         var outcome = await Record(
             command,
@@ -213,10 +193,7 @@ internal sealed class PersonGrain(
         CancellationToken cancellation
     )
     {
-        var unlink = Statement.Of($"DELETE FROM identity WHERE person = {Id.Value} AND issuer = {issuer}") with
-        {
-            Erases = true,
-        };
+        var unlink = Statement.Erasing($"DELETE FROM identity WHERE person = {Id.Value} AND issuer = {issuer}");
         var operates = await Operates(command.By, cancellation);
         var outcome = await Record(
             command,
@@ -296,13 +273,13 @@ internal sealed class PersonGrain(
     )
     {
         var (organisation, role) = authority;
-        GrantContext facts = new(
+        GrantContext context = new(
             await GrainFactory.HasOrganisation(organisation, cancellation),
             await Operates(command.By, cancellation)
         );
         var outcome = await Record(
             command,
-            it => it.Grant(command.By, organisation, role, facts),
+            it => it.Grant(command.By, organisation, role, context),
             new([], rules),
             cancellation
         );
@@ -345,7 +322,7 @@ internal sealed class PersonGrain(
     ) => outcome.Then(it => View(it, by, cancellation));
 
     /// <summary>What the caller may see: a leader does not learn where else a colleague has a role.</summary>
-    private async Task<PersonView> View(Versioned<Person> of, Caller by, CancellationToken cancellation)
+    private async Task<PersonView> View(Versioned<Person> current, Caller by, CancellationToken cancellation)
     {
         var details = await readModel.Query(
             $"SELECT name, email FROM person WHERE id = {Id.Value} AND name IS NOT NULL",
@@ -354,16 +331,16 @@ internal sealed class PersonGrain(
         );
         return new(
             Id,
-            of.Version,
+            current.Version,
             details.SingleOrDefault(),
-            [.. of.State.Authorities.Where(it => by.IsOperator || it.Organisation == by.Organisation)]
+            [.. current.State.Authorities.Where(it => by.IsOperator || it.Organisation == by.Organisation)]
         )
         {
-            Identities = of.State.Identities,
+            Identities = current.State.Identities,
         };
     }
 
-    private static PersonAct Act(IRow row) =>
+    private static PersonAct ReadAct(IRow row) =>
         new(
             row.Long("position"),
             row.Time("at"),

@@ -8,6 +8,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Persons;
 
+/// <summary>Looks up people and staff in the read model.</summary>
 [GrainType("person-queries"), StatelessWorker, Reentrant]
 internal sealed class PersonQueries(IReadModel readModel, Identities identities, TimeProvider clock)
     : Grain,
@@ -39,8 +40,8 @@ internal sealed class PersonQueries(IReadModel readModel, Identities identities,
             SELECT a.person AS person, a.role AS role, p.name AS name, p.email AS email, j.organisation AS registered,
               (SELECT COUNT(*) FROM authority_row o WHERE o.person = a.person AND o.organisation <> a.organisation) AS others
             FROM authority_row a LEFT JOIN person p ON p.id = a.person LEFT JOIN journal j ON j.stream = 'person/p:' || a.person AND j.version = 1
-            WHERE a.organisation = {organisation.Value} AND a.person > {after
-                ?? ""} ORDER BY a.person LIMIT {(long)limit}
+            WHERE a.organisation = {organisation.Value} AND a.person > {after ?? ""}
+            ORDER BY a.person LIMIT {(long)limit}
             """,
             row => new StaffView(
                 new(row.Text("person")),

@@ -14,16 +14,21 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
     private const string SignInUnlinked = "sign-in-unlinked";
     private const string AddressEnded = "sign-in-address-ended";
 
-    public IEnumerable<Removal> In(Transition<Person, PersonEvent> change) =>
-        change.After.IsErased
-            ? []
-            :
-            [
-                .. Removal.OfList(RoleRemoved, Roles(change.Before), Roles(change.After)),
-                .. Removal.Lost(AddressEnded, AddressIds(change.Before), AddressIds(change.After)),
-                // Never reversed: the identity that is linked later can be another one.
-                .. change.Events.OfType<IdentityUnlinked>().Select(it => new Removal(SignInUnlinked, it.Issuer)),
-            ];
+    public IEnumerable<Removal> In(Transition<Person, PersonEvent> change)
+    {
+        if (change.After.IsErased)
+        {
+            return [];
+        }
+
+        return
+        [
+            .. Removal.OfList(RoleRemoved, Roles(change.Before), Roles(change.After)),
+            .. Removal.Lost(AddressEnded, AddressIds(change.Before), AddressIds(change.After)),
+            // Never reversed: the identity that is linked later can be another one.
+            .. change.Events.OfType<IdentityUnlinked>().Select(it => new Removal(SignInUnlinked, it.Issuer)),
+        ];
+    }
 
     public Decision<PersonEvent> Repeat(Person state, Removal removal, RemovalContext context) =>
         removal.Kind switch

@@ -1,7 +1,11 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
+using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.OpenDoors.HelpWords;
 
@@ -23,7 +27,12 @@ internal sealed record HelpWordList
 
     public DateTimeOffset Changed { get; init; }
 
+    /// <summary>Each centre that a word leads to must exist.</summary>
+    public static Refusal? CheckCentres(ImmutableArray<OrganisationId> unknown) =>
+        unknown.IsEmpty ? null : HelpWordRefusals.NoSuchCentre;
+
     /// <summary>Replaces the list.</summary>
+    /// <remarks><see cref="CheckCentres"/> comes first, before the journal looks for a repeated command.</remarks>
     /// <param name="editsForCentre">True if the caller is an editor or leader of a centre.</param>
     /// <param name="entries">The new list.</param>
     public Decision<HelpWordsEvent> Write(
@@ -44,24 +53,26 @@ internal sealed record HelpWordList
             return HelpWordRefusals.Target;
         }
 
+        if (HelpEntryFields.All.CheckEach(entries, stored: []) is { } tooLong)
+        {
+            return tooLong;
+        }
+
         return hash == Hash ? Decision.AlreadySo : new HelpWordsWritten(hash, now);
     }
 
-    /// <summary>True for a number that can be dialled, and an address that is no code.</summary>
+    /// <summary>True for a number that can be dialled, a path on this site, or an http or https URL.</summary>
     private static bool LeadsSomewhere(HelpTarget target) =>
         target.Kind switch
         {
             HelpKind.Telephone => target.Target.Any(char.IsAsciiDigit)
                 && target.Target.All(sign => char.IsAsciiDigit(sign) || sign is ' ' or '+'),
-            HelpKind.Page => (
-                target.Target.StartsWith('/') && !target.Target.StartsWith("//", StringComparison.Ordinal)
-            )
-                || (
-                    Uri.TryCreate(target.Target, UriKind.Absolute, out var uri)
-                    && (uri.Scheme == Uri.UriSchemeHttps || uri.Scheme == Uri.UriSchemeHttp)
-                ),
+            HelpKind.Page => IsLocalPath(target.Target) || HttpUrl.Is(target.Target),
             _ => true,
         };
+
+    private static bool IsLocalPath(string target) =>
+        target.StartsWith('/') && !target.StartsWith("//", StringComparison.Ordinal);
 
     public HelpWordList With(HelpWordsEvent change) =>
         change is HelpWordsWritten written ? this with { Hash = written.Hash, Changed = written.At } : this;

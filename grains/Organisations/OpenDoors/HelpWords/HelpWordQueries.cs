@@ -4,6 +4,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.OpenDoors.HelpWords;
 
+/// <summary>Finds the help that matches the words of a search.</summary>
 [GrainType("help-word-queries"), StatelessWorker, Reentrant]
 internal sealed class HelpWordQueries : Grain, IHelpWordQueries
 {

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
@@ -8,6 +7,7 @@ using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.OpenDoors.HelpWords;
 
+/// <summary>Holds the search words that lead to a helpline, a centre or a page.</summary>
 [GrainType("help-words")]
 internal sealed class HelpWordsGrain(
     IJournal<HelpWordList, HelpWordsEvent> journal,
@@ -26,9 +26,10 @@ internal sealed class HelpWordsGrain(
             .Where(it => it.Kind == HelpKind.Centre)
             .Select(it => new OrganisationId(it.Target))
             .Distinct();
-        if (!(await GrainFactory.CentreQueries.Missing([.. centres], cancellation)).IsEmpty)
+        var unknown = await GrainFactory.CentreQueries.Missing([.. centres], cancellation);
+        if (HelpWordList.CheckCentres(unknown) is { } refusal)
         {
-            return HelpWordRefusals.NoSuchCentre;
+            return refusal;
         }
 
         var list = JournalJson.Write(entries);
@@ -36,10 +37,7 @@ internal sealed class HelpWordsGrain(
         var editsForCentre = await EditsForCentre(command.By, cancellation);
         var outcome = await Record(
             command,
-            wordList =>
-                wordList
-                    .Write(command.By, editsForCentre, entries, text.Hash, clock.GetUtcNow())
-                    .Unless(HelpEntryFields.All.CheckEach(entries, [])),
+            wordList => wordList.Write(command.By, editsForCentre, entries, text.Hash, clock.GetUtcNow()),
             AppendExtras.None with
             {
                 Texts = [text],
@@ -53,7 +51,7 @@ internal sealed class HelpWordsGrain(
     public async Task<Outcome<HelpWordsView>> Get(CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);
-        if (Journal.Durable is not { State.Hash: { } hash } of)
+        if (Journal.Durable is not { State.Hash: { } hash } current)
         {
             return new HelpWordsView(0, DefaultHelpWords.All, null);
         }
@@ -62,7 +60,7 @@ internal sealed class HelpWordsGrain(
         var entries = texts.TryGetValue(hash, out var text)
             ? JournalJson.Read<ImmutableArray<HelpEntry>>(text.Body)
             : DefaultHelpWords.All;
-        return new HelpWordsView(of.Version, entries, of.State.Changed);
+        return new HelpWordsView(current.Version, entries, current.State.Changed);
     }
 
     private async Task<bool> EditsForCentre(Caller by, CancellationToken cancellation)

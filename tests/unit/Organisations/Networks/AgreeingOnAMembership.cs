@@ -6,7 +6,14 @@ namespace NetworkBackend.Tests.Networks;
 public class AgreeingOnAMembership
 {
     private static readonly DateOnly today = new(2026, 3, 1);
-    private static readonly MembershipContext nobody = new(true, false, true, false, false, false);
+    private static readonly MembershipContext nobody = new(
+        NetworkExists: true,
+        IsClosed: false,
+        OrganisationExists: true,
+        ForNetwork: false,
+        ForMember: false,
+        IsOperator: false
+    );
     private static readonly MembershipContext coordinator = nobody with { ForNetwork = true };
     private static readonly MembershipContext member = nobody with { ForMember = true };
     private static readonly MembershipContext oper = nobody with
@@ -22,9 +29,12 @@ public class AgreeingOnAMembership
     private static readonly Membership left = active.With(new MemberLeft(today));
 
     private static string Word(Decision<MembershipEvent> decision) =>
-        decision.Refusal is { } refusal ? refusal.Code
-        : decision.Events.IsEmpty ? "so"
-        : "yes";
+        decision switch
+        {
+            { Refusal: { } refusal } => refusal.Code,
+            { Events.IsEmpty: true } => "so",
+            _ => "yes",
+        };
 
     private static MembershipContext As(string who) =>
         who switch

@@ -79,7 +79,8 @@ public class RandomMemberships
 
         private bool Become(string role, params Side[] yes)
         {
-            (IsKnown, Role) = (true, role);
+            IsKnown = true;
+            Role = role;
             Yes.UnionWith(yes);
             return true;
         }
@@ -96,7 +97,19 @@ public class RandomMemberships
         /// <summary>The operator made the first organisation coordinate the network, so that there is somebody to speak for it.</summary>
         public World()
         {
-            _memberships[0] = Decide(Membership.None, "sync", "coordinator", new(true, false, true, true, true, true))
+            _memberships[0] = Decide(
+                Membership.None,
+                "sync",
+                "coordinator",
+                new(
+                    NetworkExists: true,
+                    IsClosed: false,
+                    OrganisationExists: true,
+                    ForNetwork: true,
+                    ForMember: true,
+                    IsOperator: true
+                )
+            )
                 .Events.Aggregate(Membership.None, (it, change) => it.With(change));
             _models[0].Try("sync", "coordinator", new HashSet<Side> { Side.Network, Side.Member }, true);
         }
@@ -105,13 +118,13 @@ public class RandomMemberships
         public string? Step(Random random)
         {
             _today = _today.AddDays(random.Next(3));
-            var (about, caller) = (random.Next(Organisations), random.Next(-2, Organisations)); // -2 is the operator, -1 an outsider
-            var (isLeader, isClosed) = (random.Next(5) > 0, random.Next(20) == 0);
+            var about = random.Next(Organisations);
+            var caller = random.Next(-2, Organisations); // -2 is the operator, -1 an outsider
+            var isLeader = random.Next(5) > 0;
+            var isClosed = random.Next(20) == 0;
             string[] commands = ["invite", "apply", "accept", "leave", "sync"];
-            var (command, role) = (
-                commands[random.Next(commands.Length)],
-                Membership.Roles[random.Next(Membership.Roles.Length)]
-            );
+            var command = commands[random.Next(commands.Length)];
+            var role = Membership.Roles[random.Next(Membership.Roles.Length)];
             var isOperator = caller == -2;
             HashSet<Side> sides = isOperator ? [Side.Network, Side.Member] : [];
             if (caller >= 0 && isLeader)
@@ -128,7 +141,8 @@ public class RandomMemberships
                 sides.Contains(Side.Member),
                 isOperator
             );
-            var (before, decision) = (_memberships[about], Decide(_memberships[about], command, role, facts));
+            var before = _memberships[about];
+            var decision = Decide(_memberships[about], command, role, facts);
             var after = _memberships[about] = decision.Events.Aggregate(before, (it, change) => it.With(change));
             var what =
                 $"{command} {role} of {about} by {caller}{(isLeader ? "" : ", no leader")}{(isClosed ? ", closed" : "")} at {before} gave {decision.Refusal?.Code ?? string.Join(", ", decision.Events)}";
@@ -158,16 +172,18 @@ public class RandomMemberships
                 _ => membership.Sync(facts, role, null, _today),
             };
 
-        private static bool Agree(Model model, Membership membership) =>
-            (!model.IsKnown || model.Role == membership.Role)
-            && membership.State
-                == (
-                    model.Yes.Count == 2 ? MembershipState.Active
-                    : model.Yes.Contains(Side.Network) ? MembershipState.Invited
-                    : model.Yes.Contains(Side.Member) ? MembershipState.Applied
-                    : model.IsKnown ? MembershipState.Left
-                    : MembershipState.None
-                );
+        private static bool Agree(Model model, Membership membership)
+        {
+            var expected = model.Yes.Count switch
+            {
+                2 => MembershipState.Active,
+                _ when model.Yes.Contains(Side.Network) => MembershipState.Invited,
+                _ when model.Yes.Contains(Side.Member) => MembershipState.Applied,
+                _ when model.IsKnown => MembershipState.Left,
+                _ => MembershipState.None,
+            };
+            return (!model.IsKnown || model.Role == membership.Role) && membership.State == expected;
+        }
 
         /// <summary>Periods come one after the other, and the last goes on exactly while the organisation is a member.</summary>
         private static bool IsWhole(Membership membership) =>

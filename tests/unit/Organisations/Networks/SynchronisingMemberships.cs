@@ -9,7 +9,14 @@ public class SynchronisingMemberships
 {
     private static readonly DateOnly today = new(2026, 3, 1);
     private static readonly DateOnly before = new(2018, 1, 1);
-    private static readonly MembershipContext nobody = new(true, false, true, false, false, false);
+    private static readonly MembershipContext nobody = new(
+        NetworkExists: true,
+        IsClosed: false,
+        OrganisationExists: true,
+        ForNetwork: false,
+        ForMember: false,
+        IsOperator: false
+    );
     private static readonly MembershipContext coordinator = nobody with { ForNetwork = true };
     private static readonly MembershipContext oper = nobody with
     {
@@ -22,7 +29,13 @@ public class SynchronisingMemberships
     private static readonly Membership applied = none.With(new MemberApplied("member"));
     private static readonly Membership active = invited.With(new MembershipAgreed(today));
     private static readonly Membership left = active.With(new MemberLeft(today));
-    private static readonly SyncContext known = new(true, false, true, false, []);
+    private static readonly SyncContext known = new(
+        NetworkExists: true,
+        IsClosed: false,
+        ForNetwork: true,
+        IsOperator: false,
+        Unknown: []
+    );
     private static readonly ImmutableArray<SyncEntry> list =
     [
         new(new("kbt"), "member", null),
@@ -48,7 +61,8 @@ public class SynchronisingMemberships
     [Theory, MemberData(nameof(Table))]
     public void follows_from_who_asks_and_where_it_stands(string state, string who, string expected)
     {
-        var (from, facts) = (In(state), who == "operator" ? oper : coordinator);
+        var from = In(state);
+        var facts = who == "operator" ? oper : coordinator;
         var events = Events(from.Sync(facts, "observer", null, today));
 
         Assert.Equal(expected, string.Join(' ', Steps(from, events)));

@@ -57,7 +57,8 @@ public class ForecastingDoors
     [Fact]
     public void shows_the_week_from_today_on()
     {
-        var (now, houses) = (TestClock.OrdinaryDay, Houses(new(2026, 11, 3)));
+        var now = TestClock.OrdinaryDay;
+        var houses = Houses(new(2026, 11, 3));
         var later = Copy(houses, now).Of(new("closing"), new(SiteWords.Bokmal, "", "/", now.AddDays(3)));
         Assert.Equal(Enumerable.Range(6, 7), later.Days.Select(it => it.Date.Day));
         Assert.DoesNotContain(later.Exceptions, it => it.Date < new DateOnly(2026, 11, 6));
@@ -119,7 +120,18 @@ public class ForecastingDoors
     private static House Centre(string id, string place, string? telephone, CentreHours? hours) =>
         new(
             new(id),
-            new(CentreKind.Local, id, null, place, null, null, [], [], null, telephone is null ? null : new(telephone)),
+            new(
+                CentreKind.Local,
+                id,
+                Summary: null,
+                place,
+                Region: null,
+                Site: null,
+                Departments: [],
+                Values: [],
+                Board: null,
+                telephone is null ? null : new(telephone)
+            ),
             hours
         );
 }

@@ -17,7 +17,8 @@ public class KnowingAPerson
     private static Caller By(string organisation, Role role, PersonId? person = null) =>
         TestCaller.As(role, new OrganisationId(organisation), person);
 
-    private static string? Refused(Person of, Caller by, bool operates = false) => of.Hidden(by, id, operates)?.Code;
+    private static string? Refused(Person of, Caller by, bool operates = false) =>
+        of.CheckVisible(by, id, operates)?.Code;
 
     [Theory]
     [InlineData("kbt", Role.Leader, null)]
