@@ -119,7 +119,7 @@ internal sealed class UndeliveredFeedNews(CommitQueue queue, IReadModel readMode
             row => (Published: row.TimeOrNull("published"), Created: row.Time("created")),
             cancellation
         );
-        return times is [{ Published: { } published, Created: var created }] && created - published > Standing.Late
+        return times is [{ Published: { } published, Created: var created }] && created - published > FeedSortKey.Late
             ? await entries.StandsSince(feed, published, cancellation)
             : null;
     }

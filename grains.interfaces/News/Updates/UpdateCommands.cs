@@ -164,12 +164,20 @@ public sealed partial record UpdateChange(
     public bool HasNoOriginalDate { get; init; }
 
     /// <summary>What kind of material the update is after the change.</summary>
-    public Material? MaterialFrom(Material? now) =>
-        IsNoMaterial ? null
-        : Material is { } to
-            ? KeepsForWhom ? to with { ForWhom = now?.ForWhom ?? [] }
-                : to
-        : now;
+    public Material? MaterialFrom(Material? now)
+    {
+        if (IsNoMaterial)
+        {
+            return null;
+        }
+
+        if (Material is null)
+        {
+            return now;
+        }
+
+        return KeepsForWhom ? Material with { ForWhom = now?.ForWhom ?? [] } : Material;
+    }
 
     /// <summary>Member organisations to invite to co-publish.</summary>
     [Id(11)]

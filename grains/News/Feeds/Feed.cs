@@ -17,7 +17,7 @@ namespace NetworkBackend.Feeds;
 [JsonDerivedType(typeof(EntryPictureChanged), "feed.entry_picture_changed")]
 internal abstract record FeedEvent;
 
-/// <summary>An update joined the feed: on top, or further down if it was published long before (<see cref="Standing"/>).</summary>
+/// <summary>An update joined the feed: on top, or further down if it was published long before (<see cref="FeedSortKey"/>).</summary>
 internal sealed record EntryJoined(UpdateId Update, long Source, int Revision, DateTimeOffset At, long? Stands = null)
     : FeedEvent;
 

@@ -83,12 +83,8 @@ internal static class FeedChanges
             by,
             version =>
             {
-                AppliedEvent<Feed, FeedEvent> happened = new(feed.Value, change, Feed.Empty, Feed.Empty, version, at);
-                return
-                [
-                    .. concept.Rows(happened),
-                    .. AuditRows.Of(concept.Concerned(happened), by.Organisation?.Value),
-                ];
+                AppliedEvent<Feed, FeedEvent> applied = new(feed.Value, change, Feed.Empty, Feed.Empty, version, at);
+                return [.. concept.Rows(applied), .. AuditRows.Of(concept.Concerned(applied), by.Organisation?.Value)];
             }
         );
 

@@ -15,6 +15,8 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
 
     public const string NoSuchEntry = "feed.no_such_entry";
 
+    private const long MaxPins = IFeedGrain.MostPins;
+
     public string Name => "feed";
 
     public char Prefix => 'f';
@@ -43,36 +45,38 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
         };
 
     /// <summary>Only pins in a centre's feed concern an organisation. All other entries follow from updates, which have their own audit log.</summary>
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Feed, FeedEvent> happened) =>
-        happened.Change is EntryPinned or EntryUnpinned && new FeedId(happened.Id).Centre is { } centre ? [centre] : [];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Feed, FeedEvent> applied) =>
+        applied.Change is EntryPinned or EntryUnpinned && new FeedId(applied.Id).Centre is { } centre ? [centre] : [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Feed, FeedEvent> happened) =>
+    public ImmutableArray<Statement> Rows(AppliedEvent<Feed, FeedEvent> applied) =>
         [
-            Row(happened),
-            Entry(happened),
-            .. happened.Change is EntryJoined or EntryChanged or EntryPictureChanged ? [] : NextEnd(happened.Id),
+            Row(applied),
+            Entry(applied),
+            .. applied.Change is EntryJoined or EntryChanged or EntryPictureChanged ? [] : NextEnd(applied.Id),
         ];
 
-    private static Statement Row(AppliedEvent<Feed, FeedEvent> happened) =>
-        happened.Change switch
+    private static Statement Row(AppliedEvent<Feed, FeedEvent> applied) =>
+        applied.Change switch
         {
-            EntryJoined joined => Statement.Of(
-                $"""
-                INSERT INTO feed_row (id, version, count, last_entry, members_of)
-                VALUES ({happened.Id}, {happened.Version}, {1L}, {joined.At}, {new FeedId(
-                    happened.Id
-                ).MembersOf?.Value})
-                ON CONFLICT (id) DO UPDATE SET version = excluded.version, count = feed_row.count + excluded.count, last_entry = excluded.last_entry
-                """
-            ) with
-            {
-                Increment = 2,
-            },
+            EntryJoined joined => CountEntry(applied, joined),
             EntryLeft => Statement.Of(
-                $"UPDATE feed_row SET version = {happened.Version}, count = count - 1 WHERE id = {happened.Id}"
+                $"UPDATE feed_row SET version = {applied.Version}, count = count - 1 WHERE id = {applied.Id}"
             ),
-            _ => Statement.Of($"UPDATE feed_row SET version = {happened.Version} WHERE id = {happened.Id}"),
+            _ => Statement.Of($"UPDATE feed_row SET version = {applied.Version} WHERE id = {applied.Id}"),
         };
+
+    private static Statement CountEntry(AppliedEvent<Feed, FeedEvent> applied, EntryJoined joined)
+    {
+        var membersOf = new FeedId(applied.Id).MembersOf?.Value;
+        var upsert = Statement.Of(
+            $"""
+            INSERT INTO feed_row (id, version, count, last_entry, members_of)
+            VALUES ({applied.Id}, {applied.Version}, {1L}, {joined.At}, {membersOf})
+            ON CONFLICT (id) DO UPDATE SET version = excluded.version, count = feed_row.count + excluded.count, last_entry = excluded.last_entry
+            """
+        );
+        return upsert with { Increment = 2 };
+    }
 
     /// <summary>Sets the deadline to the time when the next pin expires.</summary>
     private static ImmutableArray<Statement> NextEnd(string feed) =>
@@ -83,52 +87,56 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
             ),
         ];
 
-    private static Statement Entry(AppliedEvent<Feed, FeedEvent> happened) =>
-        happened.Change switch
+    private static Statement Entry(AppliedEvent<Feed, FeedEvent> applied) =>
+        applied.Change switch
         {
-            EntryJoined joined => Statement.Of(
-                $"""
-                INSERT INTO feed_entry (feed, update_id, place, stands, seq, revision, source, gone)
-                VALUES ({happened.Id}, {joined.Update.Value}, {happened.Version}, {joined.Stands
-                    ?? Standing.Of(happened.Version)}, {happened.Version}, {joined.Revision}, {joined.Source}, {false})
-                ON CONFLICT (feed, update_id) DO UPDATE SET place = excluded.place, stands = excluded.stands, seq = excluded.seq, revision = excluded.revision,
-                  source = excluded.source, gone = excluded.gone, returned = TRUE
-                WHERE feed_entry.gone AND feed_entry.source < excluded.source
-                """,
-                OlderNews
-            ),
+            EntryJoined joined => AddEntry(applied, joined),
             EntryChanged changed => Statement.Of(
                 $"""
-                UPDATE feed_entry SET seq = {happened.Version}, revision = {changed.Revision}, source = {changed.Source}
-                WHERE feed = {happened.Id} AND update_id = {changed.Update.Value} AND NOT gone AND source < {changed.Source}
+                UPDATE feed_entry SET seq = {applied.Version}, revision = {changed.Revision}, source = {changed.Source}
+                WHERE feed = {applied.Id} AND update_id = {changed.Update.Value} AND NOT gone AND source < {changed.Source}
                 """,
                 OlderNews
             ),
             EntryLeft left => Statement.Of(
                 $"""
-                UPDATE feed_entry SET seq = {happened.Version}, source = {left.Source}, gone = {true}, pinned_until = NULL
-                WHERE feed = {happened.Id} AND update_id = {left.Update.Value} AND NOT gone AND source <= {left.Source}
+                UPDATE feed_entry SET seq = {applied.Version}, source = {left.Source}, gone = {true}, pinned_until = NULL
+                WHERE feed = {applied.Id} AND update_id = {left.Update.Value} AND NOT gone AND source <= {left.Source}
                 """,
                 OlderNews
             ),
             EntryPinned pinned => Statement.Of(
                 $"""
-                UPDATE feed_entry SET seq = {happened.Version}, pinned_until = {pinned.Until} WHERE feed = {happened.Id} AND update_id = {pinned.Update.Value} AND NOT gone
-                  AND (pinned_until IS NULL OR pinned_until <> {pinned.Until}) AND (SELECT count(*) FROM feed_entry p WHERE p.feed = {happened.Id} AND p.pinned_until IS NOT NULL AND p.update_id <> {pinned.Update.Value}) < {(long)
-                    IFeedGrain.MostPins}
+                UPDATE feed_entry SET seq = {applied.Version}, pinned_until = {pinned.Until} WHERE feed = {applied.Id} AND update_id = {pinned.Update.Value} AND NOT gone
+                  AND (pinned_until IS NULL OR pinned_until <> {pinned.Until}) AND (SELECT count(*) FROM feed_entry p WHERE p.feed = {applied.Id} AND p.pinned_until IS NOT NULL AND p.update_id <> {pinned.Update.Value}) < {MaxPins}
                 """,
                 NoSuchEntry
             ),
             EntryUnpinned unpinned => Statement.Of(
                 $"""
-                UPDATE feed_entry SET seq = {happened.Version}, pinned_until = NULL WHERE feed = {happened.Id} AND update_id = {unpinned.Update.Value} AND pinned_until IS NOT NULL
+                UPDATE feed_entry SET seq = {applied.Version}, pinned_until = NULL WHERE feed = {applied.Id} AND update_id = {unpinned.Update.Value} AND pinned_until IS NOT NULL
                 """,
                 NoSuchEntry
             ),
             EntryPictureChanged changed => Statement.Of(
-                $"UPDATE feed_entry SET seq = {happened.Version} WHERE feed = {happened.Id} AND update_id = {changed.Update.Value} AND NOT gone",
+                $"UPDATE feed_entry SET seq = {applied.Version} WHERE feed = {applied.Id} AND update_id = {changed.Update.Value} AND NOT gone",
                 NoSuchEntry
             ),
-            _ => throw new InvalidOperationException($"no row for {happened.Change.GetType().Name}"),
+            _ => throw new InvalidOperationException($"no row for {applied.Change.GetType().Name}"),
         };
+
+    private static Statement AddEntry(AppliedEvent<Feed, FeedEvent> applied, EntryJoined joined)
+    {
+        var sortKey = joined.Stands ?? FeedSortKey.Of(applied.Version);
+        return Statement.Of(
+            $"""
+            INSERT INTO feed_entry (feed, update_id, place, stands, seq, revision, source, gone)
+            VALUES ({applied.Id}, {joined.Update.Value}, {applied.Version}, {sortKey}, {applied.Version}, {joined.Revision}, {joined.Source}, {false})
+            ON CONFLICT (feed, update_id) DO UPDATE SET place = excluded.place, stands = excluded.stands, seq = excluded.seq, revision = excluded.revision,
+              source = excluded.source, gone = excluded.gone, returned = TRUE
+            WHERE feed_entry.gone AND feed_entry.source < excluded.source
+            """,
+            OlderNews
+        );
+    }
 }

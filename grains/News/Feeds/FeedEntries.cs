@@ -104,18 +104,17 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         long place,
         int limit,
         CancellationToken cancellation
-    ) =>
-        [
-            .. (await Below(new(feed, Selection.All, new(place), limit), withBodies: false, cancellation)).Select(it =>
-                it.Entry
-            ),
-        ];
+    )
+    {
+        var rows = await Below(new(feed, Selection.All, new(place), limit), withBodies: false, cancellation);
+        return [.. rows.Select(it => it.Entry)];
+    }
 
     /// <summary>The entries of a whole feed after a cursor, newest first.</summary>
     public async Task<ImmutableArray<EntryRow>> Below(FeedQuery query, bool withBodies, CancellationToken cancellation)
     {
         var place = query.After?.Place ?? long.MaxValue;
-        var stands = await Stands(readModel, query.Feed, place, cancellation);
+        var stands = await SortKeyAt(readModel, query.Feed, place, cancellation);
         var filter = query.WithoutActivities ? WithoutActivities : "";
         Statement wanted = new(
             $"{Present} {filter} AND (e.stands, e.place) < (@p1, @p2) {NewestFirst} LIMIT @p3",
@@ -179,14 +178,15 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     )
     {
         var filter = withoutActivities ? WithoutActivities : "";
-        var tops = feeds.Select(
-            (_, index) =>
-                $"""
-                    SELECT update_id FROM (SELECT update_id FROM (
-                      SELECT e.update_id FROM feed_entry e WHERE e.feed = @p{index
-                        + 2} AND NOT e.gone {filter} {Top}) head
-                      LIMIT @p1) newest
-                    """
+
+        // The feeds are the parameters after @p0 and @p1.
+        var parameters = Enumerable.Range(2, feeds.Length);
+        var tops = parameters.Select(parameter =>
+            $"""
+                SELECT update_id FROM (SELECT update_id FROM (
+                  SELECT e.update_id FROM feed_entry e WHERE e.feed = @p{parameter} AND NOT e.gone {filter} {Top}) head
+                  LIMIT @p1) newest
+                """
         );
 
         // The limit keeps the databases from walking the whole feed for the sake of its order.
@@ -218,7 +218,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     /// The sort key of the entry at a position, also if the entry has left. An update that joins again gets a new position, and then only the event log has the
     /// old one.
     /// </summary>
-    private static async Task<long> Stands(
+    private static async Task<long> SortKeyAt(
         IReadModel readModel,
         FeedId feed,
         long place,
@@ -241,7 +241,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         }
 
         var joined = await EventAt(readModel, feed, place, cancellation) as EntryJoined;
-        return joined?.Stands ?? Standing.Of(place);
+        return joined?.Stands ?? FeedSortKey.Of(place);
     }
 
     /// <summary>The name of a feed's stream in the event log.</summary>
@@ -280,27 +280,26 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
                 ),
             cancellation
         );
-        return
-        [
-            .. from row in rows.OrderBy(it => it.Id, StringComparer.Ordinal).ThenBy(it => it.Variant)
-            group row by row.Id into centre
-            let entries = from it in centre
-            where it.Newest is not null
-            group it by it.Newest.Update into variants
-            select variants.First().Newest! with
+        var centres = rows.OrderBy(it => it.Id, StringComparer.Ordinal).ThenBy(it => it.Variant).GroupBy(it => it.Id);
+        var newest = ImmutableArray.CreateBuilder<(OrganisationId, CentreProfile, FeedEntry?)>();
+        foreach (var centre in centres)
+        {
+            List<FeedEntry> entries = [];
+            foreach (var variants in centre.Where(it => it.Newest is not null).GroupBy(it => it.Newest!.Update))
             {
-                Texts = [.. variants.DistinctBy(it => it.Variant).Select(it => it.Text).OfType<EntryText>()],
+                var texts = variants.DistinctBy(it => it.Variant).Select(it => it.Text).OfType<EntryText>();
+                entries.Add(variants.First().Newest! with { Texts = [.. texts] });
             }
-            select (
-                new OrganisationId(centre.Key),
-                JournalJson.Read<CentreProfile>(centre.First().Profile),
-                Newest([.. entries])
-            ),
-        ];
+
+            var profile = JournalJson.Read<CentreProfile>(centre.First().Profile);
+            newest.Add((new(centre.Key), profile, Newest(entries)));
+        }
+
+        return newest.ToImmutable();
     }
 
     /// <summary>The most recently published entry, unless the top one is as new.</summary>
-    private static FeedEntry? Newest(FeedEntry[] entries)
+    private static FeedEntry? Newest(List<FeedEntry> entries)
     {
         var top = entries.MaxBy(it => (it.Stands, it.Place));
         var last = entries.MaxBy(it => it.Published);
@@ -308,24 +307,26 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     }
 
     /// <summary>The current version of a feed, and the number of its entries.</summary>
-    public async Task<(long Version, long Count)> Version(FeedId feed, CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"SELECT version, count FROM feed_row WHERE id = {feed.Value}",
-                row => (row.Long("version"), row.Long("count")),
-                cancellation
-            )
-        ).SingleOrDefault();
+    public async Task<(long Version, long Count)> Version(FeedId feed, CancellationToken cancellation)
+    {
+        var rows = await readModel.Query(
+            $"SELECT version, count FROM feed_row WHERE id = {feed.Value}",
+            row => (row.Long("version"), row.Long("count")),
+            cancellation
+        );
+        return rows.SingleOrDefault();
+    }
 
     /// <summary>The state of an update in the feed; null if it was never there.</summary>
-    public async Task<KnownEntry?> Known(FeedId feed, UpdateId update, CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"SELECT source, gone FROM feed_entry WHERE feed = {feed.Value} AND update_id = {update.Value}",
-                row => new KnownEntry(row.Long("source"), !row.Bool("gone")),
-                cancellation
-            )
-        ).SingleOrDefault();
+    public async Task<KnownEntry?> Known(FeedId feed, UpdateId update, CancellationToken cancellation)
+    {
+        var rows = await readModel.Query(
+            $"SELECT source, gone FROM feed_entry WHERE feed = {feed.Value} AND update_id = {update.Value}",
+            row => new KnownEntry(row.Long("source"), !row.Bool("gone")),
+            cancellation
+        );
+        return rows.SingleOrDefault();
+    }
 
     /// <summary>The state of the feed, with its pins.</summary>
     public async Task<Feed> State(FeedId feed, CancellationToken cancellation) =>
@@ -340,7 +341,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
 
     /// <summary>The sort key in a feed for an imported update that was published elsewhere long ago.</summary>
     public async Task<long> StandsSince(FeedId feed, DateTimeOffset published, CancellationToken cancellation) =>
-        Standing.Of(await VersionAt(feed, published, cancellation), published);
+        FeedSortKey.Of(await VersionAt(feed, published, cancellation), published);
 
     private static async Task<FeedEvent?> EventAt(
         IReadModel readModel,
@@ -396,33 +397,20 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
 
     /// <summary>The database has a row for each language of an entry.</summary>
     private static IEnumerable<EntryRow> Merged(IEnumerable<EntryRow> variants) =>
-        variants
-            .GroupBy(it => it.Entry.Update)
-            .Select(group =>
-                group.Aggregate(
-                    (entry, next) =>
-                        entry with
-                        {
-                            Entry = entry.Entry with { Texts = entry.Entry.Texts.AddRange(next.Entry.Texts) },
-                            Body = entry.Body is { } body
-                                ? body with
-                                {
-                                    Texts = body.Texts.AddRange(next.Body!.Texts),
-                                }
-                                : null,
-                        }
-                )
-            );
+        variants.GroupBy(it => it.Entry.Update).Select(it => it.Aggregate(AddVariant));
 
-    private static EntryRow VariantOf(IRow row, bool withBodies) =>
-        new(
-            Entry(row) with
-            {
-                Texts = TextOf(row) is { } text ? [text] : [],
-            },
-            IsAway: row.Bool("away"),
-            withBodies ? EntryBody.Of(row) : null
-        );
+    private static EntryRow AddVariant(EntryRow row, EntryRow variant)
+    {
+        var entry = row.Entry with { Texts = row.Entry.Texts.AddRange(variant.Entry.Texts) };
+        var body = row.Body is null ? null : row.Body with { Texts = row.Body.Texts.AddRange(variant.Body!.Texts) };
+        return row with { Entry = entry, Body = body };
+    }
+
+    private static EntryRow VariantOf(IRow row, bool withBodies)
+    {
+        var entry = Entry(row) with { Texts = TextOf(row) is { } text ? [text] : [] };
+        return new(entry, IsAway: row.Bool("away"), withBodies ? EntryBody.Of(row) : null);
+    }
 
     private static FeedEntry Entry(IRow row)
     {

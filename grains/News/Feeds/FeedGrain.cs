@@ -22,17 +22,15 @@ internal sealed class FeedServices(TimeProvider clock, Diagnostics signals, IHos
     public CancellationToken Stopping => lifetime.ApplicationStopping;
 }
 
-/// <summary>
-/// Pins entries, and wakes the readers of event streams. Other changes are recorded together with the updates.
-/// Reentrant, so that long polls do not block other calls.
-/// </summary>
+/// <summary>Pins entries, and wakes the readers of event streams. Other changes are recorded together with the updates.</summary>
+/// <remarks>Reentrant, so that long polls do not block other calls.</remarks>
 [GrainType("feed"), Reentrant, OnOldestSilo]
 internal sealed class FeedGrain(
     FeedPinning pinning,
     FeedEntries entries,
     WatchedFeeds watched,
     CommitAnnouncer announcer,
-    FeedServices around
+    FeedServices services
 ) : Grain, IFeedGrain
 {
     private static readonly TimeSpan WatchFor = TimeSpan.FromSeconds(20);
@@ -41,7 +39,7 @@ internal sealed class FeedGrain(
     private static readonly TimeSpan FollowFor = IFeedGrain.Lease / 2.5;
 
     /// <summary>Programs that call <see cref="Follow"/> themselves. The gateways follow the public version instead.</summary>
-    private readonly GatewayLeases _followers = new(IFeedGrain.Lease, around.Clock);
+    private readonly GatewayLeases _followers = new(IFeedGrain.Lease, services.Clock);
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private IGrainTimer? _timer;
 
@@ -60,17 +58,19 @@ internal sealed class FeedGrain(
         UpdateId update,
         Moment until,
         CancellationToken cancellation
-    ) =>
-        await Changed(
-            await pinning.Pin(await PinContextOf(command.By, cancellation), command, update, until, cancellation),
-            cancellation
-        );
+    )
+    {
+        var context = await PinContextOf(command.By, cancellation);
+        var outcome = await pinning.Pin(context, command, update, until, cancellation);
+        return await AnnounceChange(outcome, cancellation);
+    }
 
-    public async Task<Outcome<long>> Unpin(Command command, UpdateId update, CancellationToken cancellation) =>
-        await Changed(
-            await pinning.Unpin(await PinContextOf(command.By, cancellation), command, update, cancellation),
-            cancellation
-        );
+    public async Task<Outcome<long>> Unpin(Command command, UpdateId update, CancellationToken cancellation)
+    {
+        var context = await PinContextOf(command.By, cancellation);
+        var outcome = await pinning.Unpin(context, command, update, cancellation);
+        return await AnnounceChange(outcome, cancellation);
+    }
 
     public Task<FeedWindow> Window(CancellationToken cancellation) =>
         entries.Window(Id, IFeedGrain.WindowSize, cancellation);
@@ -92,7 +92,7 @@ internal sealed class FeedGrain(
     public async Task Act(CancellationToken cancellation)
     {
         var end = (await entries.State(Id, cancellation)).NextEnd;
-        if (end <= around.Clock.GetUtcNow())
+        if (end <= services.Clock.GetUtcNow())
         {
             await announcer.Announce(await pinning.End(Id, cancellation));
             await WakeWatchers(cancellation);
@@ -117,7 +117,7 @@ internal sealed class FeedGrain(
     }
 
     /// <summary>Waits for another version than the known one and returns the newest entries; null after the time-out.</summary>
-    private async Task<FeedWindow?> Next(long known, TimeSpan patience, CancellationToken cancellation)
+    private async Task<FeedWindow?> Next(long known, TimeSpan timeout, CancellationToken cancellation)
     {
         watched.Add(Id);
         var changed = _changed.Task;
@@ -127,48 +127,43 @@ internal sealed class FeedGrain(
         }
 
         // Long polls end when the process stops, so that they do not delay it.
-        using var ends = CancellationTokenSource.CreateLinkedTokenSource(cancellation, around.Stopping);
-        around.Signals.CountLongPoll(1);
+        using var ends = CancellationTokenSource.CreateLinkedTokenSource(cancellation, services.Stopping);
+        services.Signals.CountLongPoll(1);
         await changed
-            .WaitAsync(patience, around.Clock, ends.Token)
+            .WaitAsync(timeout, services.Clock, ends.Token)
             .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
-        around.Signals.CountLongPoll(-1);
+        services.Signals.CountLongPoll(-1);
 
         // Also after a time-out: the process that recorded a change may have crashed.
-        return await Version(cancellation) == known ? null : await Window(cancellation);
+        var version = await Version(cancellation);
+        return version == known ? null : await Window(cancellation);
     }
 
     private async Task<long> Version(CancellationToken cancellation)
     {
         var (version, _) = await entries.Version(Id, cancellation);
-        around.Signals.ReportFeedVersion(Id.Value, version);
+        services.Signals.ReportFeedVersion(Id.Value, version);
         return version;
     }
 
     private async Task<PinContext> PinContextOf(Caller by, CancellationToken cancellation)
     {
         // Pinning shows no text, so it does not need the permission to read.
-        var mayRead = await GrainFactory.FeedQueries.MayRead(
-            by with
-            {
-                Scopes = Caller.System.Scopes,
-            },
-            Id,
-            cancellation
-        );
-        return mayRead && Id.Network is { } network
-            ? new(
-                by,
-                Id,
-                mayRead,
-                by.Organisation is { } organisation
-                    && await GrainFactory.NetworkQueries.Coordinates(network, organisation, cancellation),
-                (await GrainFactory.Network(network).Get(cancellation)).Value?.IsClosed ?? false
-            )
-            : new(by, Id, mayRead, Coordinates: false, IsClosed: false);
+        var unscoped = by with { Scopes = Caller.System.Scopes };
+        var mayRead = await GrainFactory.FeedQueries.MayRead(unscoped, Id, cancellation);
+        if (!mayRead || Id.Network is not { } network)
+        {
+            return new(by, Id, mayRead, Coordinates: false, IsClosed: false);
+        }
+
+        var coordinates =
+            by.Organisation is { } organisation
+            && await GrainFactory.NetworkQueries.Coordinates(network, organisation, cancellation);
+        var found = await GrainFactory.Network(network).Get(cancellation);
+        return new(by, Id, mayRead, coordinates, IsClosed: found.Value?.IsClosed ?? false);
     }
 
-    private async Task<Outcome<T>> Changed<T>(Outcome<T> outcome, CancellationToken cancellation)
+    private async Task<Outcome<T>> AnnounceChange<T>(Outcome<T> outcome, CancellationToken cancellation)
     {
         if (outcome.Succeeded)
         {
@@ -180,5 +175,5 @@ internal sealed class FeedGrain(
         return outcome;
     }
 
-    private void SetTimer(DateTimeOffset? end) => _timer = DeadlineTimer.Renewed(this, _timer, end, around.Clock);
+    private void SetTimer(DateTimeOffset? end) => _timer = DeadlineTimer.Renewed(this, _timer, end, services.Clock);
 }

@@ -15,7 +15,7 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
     private const int Attempts = 5;
 
     public async Task<Outcome<FeedPin>> Pin(
-        PinContext who,
+        PinContext context,
         Command command,
         UpdateId update,
         Moment until,
@@ -23,22 +23,27 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
     )
     {
         var outcome = await Record(
-            who.Feed,
+            context.Feed,
             command,
             update,
-            (feed, known, now) => feed.Pin(who, update, known, until, now),
+            (feed, known, now) => feed.Pin(context, update, known, until, now),
             cancellation
         );
-        return outcome.Select(version => new FeedPin(who.Feed, update, Oslo.InstantOf(until).Instant!.Value, version));
+        return outcome.Select(version => new FeedPin(
+            context.Feed,
+            update,
+            Oslo.InstantOf(until).Instant!.Value,
+            version
+        ));
     }
 
     /// <summary>Returns the new version of the feed.</summary>
     public Task<Outcome<long>> Unpin(
-        PinContext who,
+        PinContext context,
         Command command,
         UpdateId update,
         CancellationToken cancellation
-    ) => Record(who.Feed, command, update, (feed, _, _) => feed.Unpin(who, update), cancellation);
+    ) => Record(context.Feed, command, update, (feed, _, _) => feed.Unpin(context, update), cancellation);
 
     /// <summary>Removes expired pins. The command id contains the version of the feed, so concurrent calls have the effect of one.</summary>
     /// <returns>The position in the event log.</returns>

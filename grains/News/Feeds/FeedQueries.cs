@@ -10,6 +10,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Feeds;
 
+/// <summary>Reads feeds and the wall from the read model.</summary>
 [GrainType("feed-queries"), StatelessWorker, Reentrant]
 internal sealed class FeedQueries(
     FeedEntries entries,
@@ -86,12 +87,12 @@ internal sealed class FeedQueries(
         return new(
             joint,
             [
-                .. centres.Select(it => new WallCentre(
-                    it.Id,
-                    it.Profile.Name,
-                    it.Profile.Kind,
-                    it.Newest,
-                    it.Newest is { } newest ? Oslo.DaysBetween(newest.Published, now) : null
+                .. centres.Select(centre => new WallCentre(
+                    centre.Id,
+                    centre.Profile.Name,
+                    centre.Profile.Kind,
+                    centre.Newest,
+                    centre.Newest is { } newest ? Oslo.DaysBetween(newest.Published, now) : null
                 )),
             ]
         );
@@ -139,9 +140,7 @@ internal sealed class FeedQueries(
             ({ } network, _) => by.MayReadUpdates()
                 && await Exists(network, cancellation)
                 && (by.IsOperator || await IsMember(by, network, cancellation)),
-            (_, ["centres", var centre]) => (
-                await GrainFactory.CentreQueries.Missing([new(centre)], cancellation)
-            ).IsEmpty,
+            (_, ["centres", var centre]) => await GrainFactory.CentreQueries.Missing([new(centre)], cancellation) is [],
             (_, ["members", var member]) => !(await GrainFactory.MembersAmong([new(member)], cancellation)).IsEmpty,
             (_, ["networks", var network]) => await Exists(new(network), cancellation),
             (_, ["topics", var topic]) => RecoveryTopic.Keys.Contains(topic),

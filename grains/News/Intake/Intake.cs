@@ -62,12 +62,25 @@ internal sealed record CentreIntake
     public Decision<IntakeEvent> Propose(MergePair pair, SourceId source) =>
         Proposed.Contains(pair) || Dismissed.Contains(pair) ? Decision.AlreadySo : new MergeProposed(pair, source);
 
-    public Decision<IntakeEvent> Dismiss(Caller by, OrganisationId centre, MergePair pair) =>
-        !by.MayReadFor(centre) ? IntakeRefusals.NotFound
-        : !by.MayEditFor(centre) ? CommonRefusals.NotAnEditor
-        : Dismissed.Contains(pair) ? Decision.AlreadySo
-        : !Proposed.Contains(pair) ? IntakeRefusals.NotFound
-        : new MergeDismissed(pair);
+    public Decision<IntakeEvent> Dismiss(Caller by, OrganisationId centre, MergePair pair)
+    {
+        if (!by.MayReadFor(centre))
+        {
+            return IntakeRefusals.NotFound;
+        }
+
+        if (!by.MayEditFor(centre))
+        {
+            return CommonRefusals.NotAnEditor;
+        }
+
+        if (Dismissed.Contains(pair))
+        {
+            return Decision.AlreadySo;
+        }
+
+        return Proposed.Contains(pair) ? new MergeDismissed(pair) : IntakeRefusals.NotFound;
+    }
 
     public CentreIntake With(IntakeEvent change) =>
         change switch

@@ -37,28 +37,23 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<CentreIntake, IntakeEvent> happened) =>
-        [new(happened.Id)];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<CentreIntake, IntakeEvent> applied) => [new(applied.Id)];
 
     public ImmutableArray<Statement> Rows(AppliedEvent<CentreIntake, IntakeEvent> applied) =>
         applied.Change switch
         {
-            ItemTaken taken =>
+            ItemTaken { IsHeld: true } taken =>
             [
                 .. Keys(applied.Id, taken.Update, taken.Keys),
-                .. taken.IsHeld
-                    ?
-                    [
-                        SourceNotices.Of(
-                            "source.item_held",
-                            new(applied.Id),
-                            taken.Source.Value,
-                            taken.Update.Value,
-                            applied.At
-                        ),
-                    ]
-                    : ImmutableArray<Statement>.Empty,
+                SourceNotices.Of(
+                    "source.item_held",
+                    new(applied.Id),
+                    taken.Source.Value,
+                    taken.Update.Value,
+                    applied.At
+                ),
             ],
+            ItemTaken taken => Keys(applied.Id, taken.Update, taken.Keys),
             ItemRecognised recognised => Keys(applied.Id, recognised.Update, recognised.Keys),
             AddressRecorded recorded => Keys(applied.Id, recorded.Update, recorded.Keys),
             AliasRecorded recorded => Keys(applied.Id, recorded.Update, [KeyNames.Alias + recorded.Alias]),

@@ -11,7 +11,8 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Intake;
 
-/// <summary>Not reentrant, so that an item is looked up and recorded before the next one is handled.</summary>
+/// <summary>Matches a centre's imported items and mirrored posts with its updates, and holds the proposals to merge duplicates.</summary>
+/// <remarks>Not reentrant, so that an item is looked up and recorded before the next one is handled.</remarks>
 [GrainType("intake")]
 internal sealed partial class IntakeGrain(
     IJournal<CentreIntake, IntakeEvent> journal,
@@ -35,20 +36,16 @@ internal sealed partial class IntakeGrain(
         var recognised = await _recognition.Find(Centre, item, at, cancellation);
         if (recognised.Update is { } update)
         {
-            return await Know(update, item, recognised.Keys, cancellation);
+            return await ImportKnown(update, item, recognised.Keys, cancellation);
         }
 
         // If the first key belongs to another item, the id is derived from all keys.
-        var made = Made(recognised.IsNamed ? item.Keys[0] : $"{string.Join('\n', item.Keys)}\n{item.Published:O}");
-        await Record(
-            $"take:{made}",
-            _ => CentreIntake.Take(made, item.Source, recognised.Keys, item.IsHeld),
-            cancellation
-        );
+        var id = DeriveId(recognised.IsNamed ? item.Keys[0] : $"{string.Join('\n', item.Keys)}\n{item.Published:O}");
+        await Record($"take:{id}", _ => CentreIntake.Take(id, item.Source, recognised.Keys, item.IsHeld), cancellation);
         FailurePoint.Reach("before-import");
-        await Import(made, item, cancellation);
+        await Import(id, item, cancellation);
         await Propose(
-            made,
+            id,
             item.Source,
             KnownItems.Saying(item.Text.Title, item.Text.Body).Whole,
             await known.Around(Centre, at, cancellation),
@@ -68,13 +65,15 @@ internal sealed partial class IntakeGrain(
                 .ToList();
             foreach (var item in imported)
             {
-                await (
-                    await Twin(item, own, cancellation) is { } twin
-                        ? GrainFactory
-                            .Update(item.Update)
-                            .Merge(Command($"merge:{item.Update}", SystemEditor), twin.Update, cancellation)
-                        : Propose(item.Update, item.Source!.Value, item.Whole, own, cancellation)
-                );
+                if (await Twin(item, own, cancellation) is { } twin)
+                {
+                    var command = Command($"merge:{item.Update}", SystemEditor);
+                    await GrainFactory.Update(item.Update).Merge(command, twin.Update, cancellation);
+                }
+                else
+                {
+                    await Propose(item.Update, item.Source!.Value, item.Whole, own, cancellation);
+                }
             }
         }
 
@@ -89,15 +88,19 @@ internal sealed partial class IntakeGrain(
     )
     {
         MergePair pair = new(imported, into);
-        return (
-            await journal.Record(command, it => it.Dismiss(command.By, Centre, pair), AppendExtras.None, cancellation)
-        ).Select(_ => new MergeProposal(0, imported, into, clock.Now()));
+        var outcome = await journal.Record(
+            command,
+            it => it.Dismiss(command.By, Centre, pair),
+            AppendExtras.None,
+            cancellation
+        );
+        return outcome.Select(_ => new MergeProposal(0, imported, into, clock.Now()));
     }
 
     private Caller SystemEditor => new(Person: null, Centre, Role.Editor, Scopes: [], Key: null);
 
     /// <summary>Adds the item's new keys to a known update, and imports its changes.</summary>
-    private async Task<TakenAs> Know(
+    private async Task<TakenAs> ImportKnown(
         UpdateId update,
         IncomingItem item,
         ImmutableArray<string> keys,
@@ -110,12 +113,16 @@ internal sealed partial class IntakeGrain(
         }
 
         var abandoned = await known.Abandoned(update, item.Source, cancellation);
-        return
-            abandoned is null
-            && item.Words is { } words
-            && (await known.Of(update, cancellation)).Any(it => it.Source == item.Source && ItemMatcher.Says(it, words))
-            ? TakenAs.Known
-            : await Import(update, item, cancellation, abandoned);
+        if (abandoned is null && item.Words is { } words)
+        {
+            var texts = await known.Of(update, cancellation);
+            if (texts.Any(it => it.Source == item.Source && ItemMatcher.Says(it, words)))
+            {
+                return TakenAs.Known;
+            }
+        }
+
+        return await Import(update, item, cancellation, abandoned);
     }
 
     /// <summary>Passes the item to the update, which decides whether to create a draft, add a revision, or change nothing.</summary>
@@ -139,9 +146,8 @@ internal sealed partial class IntakeGrain(
         return outcome switch
         {
             { Value: { Imported: null } } => TakenAs.Twin,
-            { Value: { } view } => outcome.Position > 0 ? TakenAs.Revision
-            : view.Imported.Source != item.Source ? TakenAs.Elsewhere
-            : TakenAs.Known,
+            { Value: not null, Position: > 0 } => TakenAs.Revision,
+            { Value: { } view } => view.Imported.Source != item.Source ? TakenAs.Elsewhere : TakenAs.Known,
             _ => throw new InvalidOperationException($"an item could not be taken in: {outcome.Refusal?.Code}"),
         };
     }
@@ -174,21 +180,15 @@ internal sealed partial class IntakeGrain(
         CancellationToken cancellation
     )
     {
-        foreach (
-            var item in own.Where(knownItem =>
-                DuplicateRules.AreNear(knownItem.Saying, imported.Dated, knownItem.Dated, isOfOneSource: false)
-                && DuplicateRules.SayTheSame(knownItem.Saying, imported.Saying)
-            )
-        )
+        var candidates = own.Where(knownItem =>
+            DuplicateRules.AreNear(knownItem.Saying, imported.Dated, knownItem.Dated, isOfOneSource: false)
+            && DuplicateRules.SayTheSame(knownItem.Saying, imported.Saying)
+        );
+        foreach (var item in candidates)
         {
-            if (
-                !DuplicateRules.AreTwo(
-                    imported.Source!.Value,
-                    await known.Keys(Centre, imported.Update, cancellation),
-                    null,
-                    await known.Keys(Centre, item.Update, cancellation)
-                )
-            )
+            var importedKeys = await known.Keys(Centre, imported.Update, cancellation);
+            var ownKeys = await known.Keys(Centre, item.Update, cancellation);
+            if (!DuplicateRules.AreTwo(imported.Source!.Value, importedKeys, null, ownKeys))
             {
                 return item;
             }
@@ -208,18 +208,11 @@ internal sealed partial class IntakeGrain(
         new(by, $"{PostCopies.IntakeCommands}{Centre}:{what}:{Guid.CreateVersion7()}", "");
 
     /// <summary>Derives the update's id from the key, so that a repetition after a crash does not create a second update.</summary>
-    private UpdateId Made(string key)
+    private UpdateId DeriveId(string key)
     {
         const string letters = "abcdefghijklmnopqrstuvwxyz234567";
         var digest = SHA256.HashData(Encoding.UTF8.GetBytes($"imported\n{Centre}\n{key}"));
-        return new(
-            $"upd-{string.Create(24, digest, static (text, bytes) =>
-        {
-            for (var i = 0; i < text.Length; i++)
-            {
-                text[i] = letters[bytes[i] & 31];
-            }
-        })}"
-        );
+        var suffix = string.Concat(digest.Take(24).Select(it => letters[it % letters.Length]));
+        return new($"upd-{suffix}");
     }
 }

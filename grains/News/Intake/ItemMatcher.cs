@@ -86,12 +86,12 @@ internal sealed class ItemMatcher(KnownItems known)
         // An erased post of a mirror or an export has no title to compare, and no other key that would keep it away.
         var isErased = (await known.Of(update, cancellation)).IsEmpty;
         var isErasedPost = isErased && ever.All(it => it.IsOwn);
-        if (
+        var isNextOnPage =
             !item.Keys.Any(it => Is(it, KeyNames.Id))
             && !ever.IsEmpty
             && !isErasedPost
-            && ever.All(it => DuplicateRules.IsNextOnPage(item.Text.Title, item.Published, it.Saying.Title, it.Dated))
-        )
+            && ever.All(it => DuplicateRules.IsNextOnPage(item.Text.Title, item.Published, it.Saying.Title, it.Dated));
+        if (isNextOnPage)
         {
             return false;
         }
@@ -131,39 +131,29 @@ internal sealed class ItemMatcher(KnownItems known)
     )
     {
         var saying = KnownItems.Saying(item.Text.Title, item.Text.Body);
-        foreach (
-            var key in item.Keys.Where(it =>
-                updates.ContainsKey(it) && (Is(it, KeyNames.Said) || Is(it, KeyNames.Text))
-            )
-        )
+        var textKeys = item.Keys.Where(it => Is(it, KeyNames.Said) || Is(it, KeyNames.Text));
+        foreach (var key in textKeys.Where(updates.ContainsKey))
         {
             var ever = await known.Ever(updates[key], cancellation);
             var source = ever.FirstOrDefault()?.Source;
-            var isSame =
-                ever.IsEmpty
-                || Is(key, KeyNames.Said)
-                || (
-                    source == item.Source
-                    && ever.Any(knownItem =>
-                        DuplicateRules.AreNear(saying, item.Published, knownItem.Dated, isOfOneSource: true)
-                        && (knownItem.Saying.Text.Length == 0 || DuplicateRules.SayTheSame(saying, knownItem.Saying))
-                    )
-                );
-            if (
-                isSame
-                && !DuplicateRules.AreTwo(
-                    item.Source,
-                    item.Keys,
-                    source,
-                    await known.Keys(centre, updates[key], cancellation)
-                )
-            )
+            var isSame = ever.IsEmpty || Is(key, KeyNames.Said) || (source == item.Source && ever.Any(IsSameText));
+            if (!isSame)
+            {
+                continue;
+            }
+
+            var keys = await known.Keys(centre, updates[key], cancellation);
+            if (!DuplicateRules.AreTwo(item.Source, item.Keys, source, keys))
             {
                 return updates[key];
             }
         }
 
         return null;
+
+        bool IsSameText(KnownItem knownItem) =>
+            DuplicateRules.AreNear(saying, item.Published, knownItem.Dated, isOfOneSource: true)
+            && (knownItem.Saying.Text.Length == 0 || DuplicateRules.SayTheSame(saying, knownItem.Saying));
     }
 
     /// <summary>The update with the same text that is closest in time. The centre's own drafts do not count, because nobody has read them.</summary>
@@ -175,30 +165,22 @@ internal sealed class ItemMatcher(KnownItems known)
     )
     {
         var saying = KnownItems.Saying(item.Text.Title, item.Text.Body);
-        foreach (
-            var knownItem in (await known.Around(centre, at, cancellation))
-                .Where(it =>
-                    it is not { IsOwn: true, State: UpdateState.Draft }
-                    && DuplicateRules.AreNear(saying, item.Published, it.Dated, it.Source == item.Source)
-                    && DuplicateRules.SayTheSame(saying, it.Saying)
-                )
-                .OrderBy(it => (it.Dated - at).Duration())
-        )
+        var nearby = await known.Around(centre, at, cancellation);
+        foreach (var candidate in nearby.Where(IsSameText).OrderBy(it => (it.Dated - at).Duration()))
         {
-            if (
-                !DuplicateRules.AreTwo(
-                    item.Source,
-                    item.Keys,
-                    knownItem.Source,
-                    await known.Keys(centre, knownItem.Update, cancellation)
-                )
-            )
+            var keys = await known.Keys(centre, candidate.Update, cancellation);
+            if (!DuplicateRules.AreTwo(item.Source, item.Keys, candidate.Source, keys))
             {
-                return knownItem.Update;
+                return candidate.Update;
             }
         }
 
         return null;
+
+        bool IsSameText(KnownItem other) =>
+            other is not { IsOwn: true, State: UpdateState.Draft }
+            && DuplicateRules.AreNear(saying, item.Published, other.Dated, other.Source == item.Source)
+            && DuplicateRules.SayTheSame(saying, other.Saying);
     }
 
     /// <summary>

@@ -42,32 +42,32 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
     public static readonly TimeSpan Window = TimeSpan.FromDays(14);
 
     /// <summary>The maximum number of updates to compare, newest first. No centre publishes as many in a month.</summary>
-    private const long MostCandidates = 500;
+    private const long MaxCandidates = 500;
 
     /// <summary>The same for texts, of which an update has a few.</summary>
-    private const long MostTexts = 4 * MostCandidates;
+    private const long MaxTexts = 4 * MaxCandidates;
 
     /// <summary>A title and text in the form used for comparisons.</summary>
-    public static NewsText Saying(string title, string body) =>
-        new(title, WrittenText.Plain(body) is var text && string.IsNullOrWhiteSpace(text) ? title : text);
+    public static NewsText Saying(string title, string body)
+    {
+        var text = WrittenText.Plain(body);
+        return new(title, string.IsNullOrWhiteSpace(text) ? title : text);
+    }
 
     /// <summary>The updates with the given keys. Unknown keys are not included.</summary>
     public async Task<ImmutableDictionary<string, UpdateId>> Updates(
         OrganisationId centre,
         ImmutableArray<string> keys,
         CancellationToken cancellation
-    ) =>
-        (
-            await readModel.Query(
-                Statements.In(
-                    "SELECT key, update_id FROM imported_key WHERE centre = @p0 AND key IN",
-                    keys,
-                    centre.Value
-                ),
-                row => KeyValuePair.Create(row.Text("key"), new UpdateId(row.Text("update_id"))),
-                cancellation
-            )
-        ).ToImmutableDictionary();
+    )
+    {
+        var updates = await readModel.Query(
+            Statements.In("SELECT key, update_id FROM imported_key WHERE centre = @p0 AND key IN", keys, centre.Value),
+            row => KeyValuePair.Create(row.Text("key"), new UpdateId(row.Text("update_id"))),
+            cancellation
+        );
+        return updates.ToImmutableDictionary();
+    }
 
     /// <summary>The update that a post with this derived id was recognised as; null if there is none.</summary>
     public async Task<UpdateId?> Aliased(OrganisationId centre, UpdateId derived, CancellationToken cancellation)
@@ -130,7 +130,7 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
               AND NOT EXISTS (SELECT 1 FROM external_update e WHERE e.id = u.id)
               AND NOT EXISTS (SELECT 1 FROM journal j
                 WHERE j.stream = c.stream AND j.command LIKE {PostHistory.ExportCommands + "%"})
-            ORDER BY l.dated DESC LIMIT {MostCandidates}
+            ORDER BY l.dated DESC LIMIT {MaxCandidates}
             """,
             row => (Read(row), Attachments.Of(row.TextOrNull("attached")).OriginalUrl),
             cancellation
@@ -156,7 +156,7 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
             FROM update_row u JOIN content c ON c.stream = 'update/u:' || u.id AND (c.redacted OR c.title <> '')
             WHERE u.owner = {centre.Value} AND u.created < {time} AND (u.state <> 'published' OR c.redacted OR (u.dated > {from} AND u.dated < {to}))
               AND EXISTS (SELECT 1 FROM imported_key k WHERE k.centre = u.owner AND k.update_id = u.id)
-            ORDER BY c.redacted DESC, u.dated DESC LIMIT {MostTexts}
+            ORDER BY c.redacted DESC, u.dated DESC LIMIT {MaxTexts}
             """,
             row => (Read(row), row.Text("hash"), row.Bool("redacted")),
             cancellation
@@ -172,20 +172,22 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
         );
 
     /// <summary>The source of an update, if it differs from the given one and is no longer read; otherwise null.</summary>
-    public async Task<SourceId?> Abandoned(UpdateId update, SourceId by, CancellationToken cancellation) => (
-            await readModel.Query(
-                $"""
-                SELECT u.imported_from AS source, s.data AS data FROM update_row u LEFT JOIN source_row s ON s.id = u.imported_from
-                WHERE u.id = {update.Value} AND u.imported_from <> {by.Value}
-                """,
-                row =>
-                    (
-                        Source: new SourceId(row.Text("source")),
-                        IsRead: row.TextOrNull("data") is { } data && JournalJson.Read<Source>(data).IsRead
-                    ),
-                cancellation
-            )
-        ).Where(it => !it.IsRead).Select(it => (SourceId?)it.Source).SingleOrDefault();
+    public async Task<SourceId?> Abandoned(UpdateId update, SourceId by, CancellationToken cancellation)
+    {
+        var sources = await readModel.Query(
+            $"""
+            SELECT u.imported_from AS source, s.data AS data FROM update_row u LEFT JOIN source_row s ON s.id = u.imported_from
+            WHERE u.id = {update.Value} AND u.imported_from <> {by.Value}
+            """,
+            row =>
+                (
+                    Source: new SourceId(row.Text("source")),
+                    IsRead: row.TextOrNull("data") is { } data && JournalJson.Read<Source>(data).IsRead
+                ),
+            cancellation
+        );
+        return sources.Where(it => !it.IsRead).Select(it => (SourceId?)it.Source).SingleOrDefault();
+    }
 
     /// <summary>The centre's updates around a time, newest first, with one entry for each language.</summary>
     public Task<ImmutableArray<KnownItem>> Around(
@@ -239,7 +241,7 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
         readModel.Query(
             $"""
             SELECT u.id AS id, u.state AS state, u.imported_from AS imported_from, u.dated AS dated, c.title AS title, c.body AS body
-            FROM (SELECT update_id, dated FROM update_label WHERE kind = 'centre' AND value = {centre.Value} AND dated >= {from} AND dated <= {to} ORDER BY dated DESC, update_id DESC LIMIT {MostCandidates}) l
+            FROM (SELECT update_id, dated FROM update_label WHERE kind = 'centre' AND value = {centre.Value} AND dated >= {from} AND dated <= {to} ORDER BY dated DESC, update_id DESC LIMIT {MaxCandidates}) l
             JOIN update_row u ON u.id = l.update_id
             JOIN update_variant v ON v.update_id = u.id AND v.revision = u.revision
             JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted

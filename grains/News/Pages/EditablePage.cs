@@ -1,33 +1,17 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Files;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Pages;
 
-/// <summary>The events of a page. Their names are stored in the journal permanently.</summary>
-[JsonDerivedType(typeof(PageWritten), "page.written")]
-[JsonDerivedType(typeof(PageRemoved), "page.removed")]
-internal abstract record PageEvent;
-
-/// <param name="Texts">The hashes of the new texts, by language.</param>
-/// <param name="At">The time of the edit.</param>
-/// <param name="Centre">The centre that it belongs to from now on; null if that has not changed.</param>
-/// <param name="Files">Its files; null for none.</param>
-internal sealed record PageWritten(
-    ImmutableArray<TextHash> Texts,
-    DateTimeOffset At,
-    OrganisationId? Centre = null,
-    ImmutableArray<FileId>? Files = null
-) : PageEvent;
-
-internal sealed record PageRemoved : PageEvent;
-
-/// <summary>The state of a page.</summary>
+/// <summary>The state of a page, and the decisions that hold all its rules.</summary>
 internal sealed record EditablePage
 {
     public static EditablePage None { get; } = new();
@@ -43,52 +27,39 @@ internal sealed record EditablePage
     /// <summary>Its files, in their order.</summary>
     public ImmutableArray<FileId> Files { get; init; } = [];
 
+    [JsonIgnore]
+    public bool Exists => !Texts.IsEmpty;
+
     /// <summary>True for editors of the centre that it belongs to.</summary>
-    public bool IsOf(Caller by) => Centre is { } centre && by.MayEditFor(centre);
+    public bool IsCentreEditor(Caller by) => Centre is { } centre && by.MayEditFor(centre);
 
-    /// <param name="isEditor">True for operators, and for editors of a centre that coordinates the national network, or that the page belongs to.</param>
-    /// <param name="texts">The hashes of the new texts, by language.</param>
-    /// <param name="centre">The centre that it belongs to from now on; null to change nothing.</param>
-    /// <param name="files">Its files from now on; null to change nothing.</param>
-    public Decision<PageEvent> Write(
-        bool isEditor,
-        ImmutableArray<TextHash> texts,
-        DateTimeOffset now,
-        OrganisationId? centre = null,
-        NewPageFiles? files = null
-    )
+    /// <summary>Creates the page, or replaces its content.</summary>
+    public Decision<PageEvent> Write(PageContext context, RequestedPage requested, DateTimeOffset now)
     {
-        if (!isEditor)
-        {
-            return PageRefusals.NotAnEditor;
-        }
-
-        if (CheckContent(texts, files) is { } refusal)
+        var refusal = CheckEditor(context)
+            ?? CheckLanguages(requested.Texts)
+            ?? CheckFiles(context)
+            ?? CheckLengths(requested.Texts, context);
+        if (refusal is not null)
         {
             return refusal;
         }
 
-        var fileIds = files?.Ids ?? Files;
-        var keepsCentre = centre is null || centre == Centre;
-        var isUnchanged = keepsCentre && texts.SequenceEqual(Texts) && fileIds.SequenceEqual(Files);
-        return isUnchanged ? Decision.AlreadySo : new PageWritten(texts, now, centre, fileIds.IsEmpty ? null : fileIds);
+        var files = requested.Files ?? Files;
+        var keepsCentre = requested.Centre is null || requested.Centre == Centre;
+        if (keepsCentre && requested.Hashes.SequenceEqual(Texts) && files.SequenceEqual(Files))
+        {
+            return Decision.AlreadySo;
+        }
+
+        return new PageWritten(requested.Hashes, now, requested.Centre, files.IsEmpty ? null : files);
     }
 
-    private static Refusal? CheckContent(ImmutableArray<TextHash> texts, NewPageFiles? files) =>
-        files switch
-        {
-            _ when texts.IsEmpty => PageRefusals.NoText,
-            _ when texts.DistinctBy(it => it.Language).Count() != texts.Length => PageRefusals.LanguageTwice,
-            { AreMissing: true } => PageRefusals.NoSuchFile,
-            { AreTwice: true } => PageRefusals.FileTwice,
-            _ => null,
-        };
+    public Decision<PageEvent> Remove(PageContext context) =>
+        CheckAccess(context) is { } refusal ? refusal : new PageRemoved();
 
-    /// <inheritdoc cref="Write"/>
-    public Decision<PageEvent> Remove(bool isEditor) =>
-        !isEditor ? PageRefusals.NotAnEditor
-        : Texts.IsEmpty ? PageRefusals.NotFound
-        : new PageRemoved();
+    /// <summary>Why the caller cannot remove the page or read its earlier versions; null if they can.</summary>
+    public Refusal? CheckAccess(PageContext context) => CheckEditor(context) ?? (Exists ? null : PageRefusals.NotFound);
 
     public EditablePage With(PageEvent change) =>
         change switch
@@ -103,9 +74,29 @@ internal sealed record EditablePage
             PageRemoved => this with { Texts = [], Centre = null, Files = [] },
             _ => this,
         };
-}
 
-/// <summary>Files that somebody wants on a page.</summary>
-/// <param name="AreMissing">True if one does not exist, or if the caller may not publish it.</param>
-/// <param name="AreTwice">True if two are versions of the same one.</param>
-internal sealed record NewPageFiles(ImmutableArray<FileId> Ids, bool AreMissing = false, bool AreTwice = false);
+    private Refusal? CheckEditor(PageContext context) =>
+        context.MayEditAllPages || IsCentreEditor(context.By) ? null : PageRefusals.NotAnEditor;
+
+    private static Refusal? CheckLanguages(ImmutableArray<UpdateText> texts)
+    {
+        if (texts.IsEmpty)
+        {
+            return PageRefusals.NoText;
+        }
+
+        var hasLanguageTwice = texts.DistinctBy(it => it.Language).Count() < texts.Length;
+        return hasLanguageTwice ? PageRefusals.LanguageTwice : null;
+    }
+
+    private static Refusal? CheckFiles(PageContext context) =>
+        context switch
+        {
+            { LacksFile: true } => PageRefusals.NoSuchFile,
+            { HasFileTwice: true } => PageRefusals.FileTwice,
+            _ => null,
+        };
+
+    private static Refusal? CheckLengths(ImmutableArray<UpdateText> texts, PageContext context) =>
+        UpdateTextFields.All.CheckEach(texts, context.StoredTexts);
+}

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using System.Text.RegularExpressions;
 using NetworkBackend.Shared.Journals;
 
@@ -12,20 +11,21 @@ internal static partial class OldAddresses
     public const string Front = "?";
 
     /// <summary>A URL can have several additions, such as a page number and a feed.</summary>
-    private const int MostAdditions = 4;
+    private const int MaxAdditions = 4;
 
     /// <summary>Adds or replaces a redirect.</summary>
     /// <param name="host">The host of the earlier site; empty for any.</param>
     /// <param name="path">The path or query, as <see cref="Normal"/> returns it.</param>
     /// <param name="target">The path on this site.</param>
-    public static Statement Lead(string host, string path, string target) =>
-        Statement.Of(
+    public static Statement Lead(string host, string path, string target)
+    {
+        var normalHost = NormalHost(host);
+        return Statement.Of(
             $"""
-            INSERT INTO old_address (path, host, target) VALUES ({path}, {NormalHost(
-                host
-            )}, {target}) ON CONFLICT (path, host) DO UPDATE SET target = excluded.target
+            INSERT INTO old_address (path, host, target) VALUES ({path}, {normalHost}, {target}) ON CONFLICT (path, host) DO UPDATE SET target = excluded.target
             """
         );
+    }
 
     /// <summary>The path for comparisons: unescaped, in lower case, without a trailing or repeated slash.</summary>
     public static string Normal(string path) =>
@@ -36,21 +36,15 @@ internal static partial class OldAddresses
     {
         var path = Normal(address);
         var paths = ImmutableArray.CreateBuilder<string>();
-        for (var i = 0; i <= MostAdditions && path.Length > 0 && !paths.Contains(path); i++)
+        for (var i = 0; i <= MaxAdditions && path.Length > 0 && !paths.Contains(path); i++)
         {
             paths.Add(path);
             path = Addition().Replace(path, "$1");
         }
 
-        foreach (
-            var plain in paths
-                .Select(it => Program().Replace(it, ""))
-                .Where(it => it.Length > 0 && !paths.Contains(it))
-                .ToArray()
-        )
-        {
-            paths.Add(plain);
-        }
+        var withoutScript = paths.Select(it => IndexScript().Replace(it, ""));
+        var additional = withoutScript.Where(it => it.Length > 0 && !paths.Contains(it)).ToArray();
+        paths.AddRange(additional);
 
         return paths.ToImmutable();
     }
@@ -70,20 +64,23 @@ internal static partial class OldAddresses
     {
         foreach (var path in PathsOf(address))
         {
-            var its = known.Where(it => it.Path == path).ToArray();
-            var exact = its.FirstOrDefault(it => it.Host == NormalHost(host)).Target;
-            if (exact is not null || (its.Length > 0 && !isOnlyOfHost))
+            var redirects = known.Where(it => it.Path == path).ToArray();
+            var ofThisHost = redirects.FirstOrDefault(it => it.Host == NormalHost(host)).Target;
+            if (ofThisHost is not null)
             {
-                var targets = its.Where(it => it.Host.Length > 0).Select(it => it.Target).Distinct().ToArray();
-                return WithWidth(
-                    address,
-                    exact
-                        ?? (
-                            targets is [var one]
-                                ? one
-                                : its.FirstOrDefault(it => it.Host.Length == 0).Target ?? Search(path)
-                        )
-                );
+                return WithWidth(address, ofThisHost);
+            }
+
+            if (redirects.Length > 0 && !isOnlyOfHost)
+            {
+                var ofOtherHosts = redirects
+                    .Where(it => it.Host.Length > 0)
+                    .Select(it => it.Target)
+                    .Distinct()
+                    .ToArray();
+                var ofAnyHost = redirects.FirstOrDefault(it => it.Host.Length == 0).Target;
+                var target = ofOtherHosts is [var only] ? only : ofAnyHost ?? Search(path);
+                return WithWidth(address, target);
             }
         }
 
@@ -91,8 +88,11 @@ internal static partial class OldAddresses
     }
 
     /// <summary>The host for comparisons: a site has the same pages with and without <c>www</c>.</summary>
-    public static string NormalHost(string host) =>
-        host.ToLowerInvariant() is var lower && lower.StartsWith("www.", StringComparison.Ordinal) ? lower[4..] : lower;
+    public static string NormalHost(string host)
+    {
+        var lower = host.ToLowerInvariant();
+        return lower.StartsWith("www.", StringComparison.Ordinal) ? lower[4..] : lower;
+    }
 
     /// <summary>A search for the words in a path that several sites had, which finds the pages of all of them.</summary>
     private static string? Search(string path) =>
@@ -101,17 +101,20 @@ internal static partial class OldAddresses
             : null;
 
     /// <summary>A smaller copy of a picture leads to one of about the same width.</summary>
-    private static string? WithWidth(string address, string? target) =>
-        target is not null && Size().Match(address) is { Success: true } size
-            ? Picture()
-                .Replace(target, it =>
-                    string.Create(CultureInfo.InvariantCulture, $"{it.Groups[1].Value}-{size.Groups[1].Value}.jpg")
-                )
-            : target;
+    private static string? WithWidth(string address, string? target)
+    {
+        if (target is null || Size().Match(address) is not { Success: true } size)
+        {
+            return target;
+        }
 
-    /// <summary>The program of WordPress, which a URL can name.</summary>
+        var width = size.Groups[1].Value;
+        return Picture().Replace(target, it => $"{it.Groups[1].Value}-{width}.jpg");
+    }
+
+    /// <summary>The entry script of WordPress, which a URL can name.</summary>
     [GeneratedRegex(@"/index\.php(?=[/?]|$)")]
-    private static partial Regex Program();
+    private static partial Regex IndexScript();
 
     [GeneratedRegex("/{2,}")]
     private static partial Regex Slashes();

@@ -39,18 +39,7 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
 
     public ImmutableArray<Statement> Rows(AppliedEvent<EditablePage, PageEvent> applied) =>
         [
-            Statement.Of($"DELETE FROM page_text WHERE page_id = {applied.Id}"),
-            .. applied.After.Texts.Select(
-                (text, i) =>
-                    Statement.Of(
-                        $"""
-                        INSERT INTO page_text (page_id, place, language, hash, version, changed, centre, files)
-                        VALUES ({applied.Id}, {i}, {text.Language}, {text.Hash}, {applied.Version}, {applied.After.Changed}, {applied.After.Centre?.Value}, {(
-                            applied.After.Files.IsEmpty ? null : JournalJson.Write(applied.After.Files)
-                        )})
-                        """
-                    )
-            ),
+            .. TextRows(applied),
             PublicChanges.Of(
                 applied.Change is PageRemoved ? "page.removed" : "page.written",
                 "page",
@@ -75,18 +64,36 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
         return FileUses.Rows("page", applied.Id, before, after, areEarlierPublic: false);
     }
 
-    private static SearchDocument? SearchDocumentOf(EditablePage of) =>
-        of.Texts.IsEmpty
-            ? null
-            : new()
-            {
-                Kind = ThingKind.Page,
-                Known = of.Changed,
-                Texts =
-                [
-                    .. of.Texts.Select(it => new SearchDocumentText(it.Language, it.Hash, Title: null, Text: null)),
-                ],
-                Files = of.Files,
-                Centres = of.Centre is { } centre ? [centre] : [],
-            };
+    private static IEnumerable<Statement> TextRows(AppliedEvent<EditablePage, PageEvent> applied)
+    {
+        var page = applied.After;
+        var files = page.Files.IsEmpty ? null : JournalJson.Write(page.Files);
+        yield return Statement.Of($"DELETE FROM page_text WHERE page_id = {applied.Id}");
+        foreach (var (place, text) in page.Texts.Index())
+        {
+            yield return Statement.Of(
+                $"""
+                INSERT INTO page_text (page_id, place, language, hash, version, changed, centre, files)
+                VALUES ({applied.Id}, {place}, {text.Language}, {text.Hash}, {applied.Version}, {page.Changed}, {page.Centre?.Value}, {files})
+                """
+            );
+        }
+    }
+
+    private static SearchDocument? SearchDocumentOf(EditablePage page)
+    {
+        if (!page.Exists)
+        {
+            return null;
+        }
+
+        return new()
+        {
+            Kind = ThingKind.Page,
+            Known = page.Changed,
+            Texts = [.. page.Texts.Select(it => new SearchDocumentText(it.Language, it.Hash, Title: null, Text: null))],
+            Files = page.Files,
+            Centres = page.Centre is { } centre ? [centre] : [],
+        };
+    }
 }

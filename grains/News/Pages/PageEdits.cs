@@ -29,8 +29,8 @@ internal sealed class PageEdits : IEditedTexts<EditablePage, PageEvent>
         DateTimeOffset now
     )
     {
-        var left = FieldText.Without(field, state.Texts.In(texts));
-        PageWritten written = new(left.Hashes(), now, Files: state.Files.IsEmpty ? null : state.Files);
-        return (written, [.. left.Select(it => WrittenText.Searched(it.Title, it.Body))]);
+        var remaining = FieldText.Without(field, state.Texts.In(texts));
+        PageWritten written = new(remaining.Hashes(), now, Files: state.Files.IsEmpty ? null : state.Files);
+        return (written, [.. remaining.Select(it => WrittenText.Searched(it.Title, it.Body))]);
     }
 }

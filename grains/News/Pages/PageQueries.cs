@@ -8,16 +8,17 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Pages;
 
+/// <summary>Lists pages, and finds the redirects of earlier websites.</summary>
 [GrainType("page-queries"), StatelessWorker, Reentrant]
 internal sealed class PageQueries(IReadModel readModel) : Grain, IPageQueries
 {
     public async Task<ImmutableArray<PageView>> List(string? after, int limit, CancellationToken cancellation)
     {
+        var start = after ?? "";
         var texts = await readModel.Query(
             $"""
             SELECT p.page_id, p.version, p.changed, p.centre, p.files, p.language, c.title, c.body
-            FROM (SELECT DISTINCT page_id FROM page_text WHERE page_id > {after
-                ?? ""} ORDER BY page_id LIMIT {(long)limit}) shown
+            FROM (SELECT DISTINCT page_id FROM page_text WHERE page_id > {start} ORDER BY page_id LIMIT {(long)limit}) shown
             JOIN page_text p ON p.page_id = shown.page_id
             JOIN content c ON c.stream = 'page/g:' || p.page_id AND c.hash = p.hash AND NOT c.redacted
             ORDER BY p.page_id, p.place
@@ -57,11 +58,11 @@ internal sealed class PageQueries(IReadModel readModel) : Grain, IPageQueries
         CancellationToken cancellation
     )
     {
+        var centreOrNone = centre?.Value ?? "";
         var texts = await readModel.Query(
             $"""
             SELECT p.page_id, p.language, c.title, c.summary
-            FROM (SELECT DISTINCT page_id FROM page_text WHERE COALESCE(centre, '') = {centre?.Value
-                ?? ""} ORDER BY page_id LIMIT {(long)limit}) shown
+            FROM (SELECT DISTINCT page_id FROM page_text WHERE COALESCE(centre, '') = {centreOrNone} ORDER BY page_id LIMIT {(long)limit}) shown
             JOIN page_text p ON p.page_id = shown.page_id
             JOIN content c ON c.stream = 'page/g:' || p.page_id AND c.hash = p.hash AND NOT c.redacted
             ORDER BY p.page_id, p.place
@@ -81,23 +82,13 @@ internal sealed class PageQueries(IReadModel readModel) : Grain, IPageQueries
         ];
     }
 
-    public async Task<string?> MovedTo(
-        string address,
-        string host,
-        bool isOnlyOfHost,
-        CancellationToken cancellation
-    ) =>
-        OldAddresses.Choose(
-            address,
-            host,
-            isOnlyOfHost,
-            await readModel.Query(
-                Statements.In(
-                    "SELECT path, host, target FROM old_address WHERE path IN",
-                    OldAddresses.PathsOf(address)
-                ),
-                row => (row.Text("path"), row.Text("host"), row.Text("target")),
-                cancellation
-            )
+    public async Task<string?> MovedTo(string address, string host, bool isOnlyOfHost, CancellationToken cancellation)
+    {
+        var redirects = await readModel.Query(
+            Statements.In("SELECT path, host, target FROM old_address WHERE path IN", OldAddresses.PathsOf(address)),
+            row => (row.Text("path"), row.Text("host"), row.Text("target")),
+            cancellation
         );
+        return OldAddresses.Choose(address, host, isOnlyOfHost, redirects);
+    }
 }

@@ -3,7 +3,7 @@ using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Pages;
 
-/// <summary>Removed pages.</summary>
+/// <summary>Removes a page again after a backup from before its removal is restored.</summary>
 internal sealed class PageRemovals : IRemovals<EditablePage, PageEvent>
 {
     private const string Removed = "removed";
@@ -12,5 +12,5 @@ internal sealed class PageRemovals : IRemovals<EditablePage, PageEvent>
         Removal.When(Removed, change.Before.Texts.IsEmpty, change.After.Texts.IsEmpty);
 
     public Decision<PageEvent> Repeat(EditablePage state, Removal removal, RemovalContext context) =>
-        state.Texts.IsEmpty ? Decision.AlreadySo : new PageRemoved();
+        state.Exists ? new PageRemoved() : Decision.AlreadySo;
 }

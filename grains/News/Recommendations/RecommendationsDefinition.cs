@@ -46,28 +46,33 @@ internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRec
         ];
 
     /// <summary>A row for each recommendation that waits for something: an answer, or the day on which both look again.</summary>
-    public ImmutableArray<Statement> Rows(AppliedEvent<ReportRecommendations, RecommendationEvent> applied) =>
-        applied.Change is RecommendationsRedacted
-            ? []
-            :
-            [
-                Statement.Of($"DELETE FROM recommendation WHERE report = {applied.Id}"),
-                .. applied
-                    .After.Items.Where(item => !item.IsAnswered || item.Again is not null)
-                    .Select(item =>
-                        Statement.Of(
-                            $"""
-                            INSERT INTO recommendation (report, number, owner, service, again)
-                            VALUES ({applied.Id}, {(long)
-                                item.Number}, {applied.After.Owner.Value}, {item.Service?.Value}, {item.Again?.ToString(
-                                "O",
-                                CultureInfo.InvariantCulture
-                            )})
-                            """
-                        )
-                    ),
-                .. Change(applied),
-            ];
+    public ImmutableArray<Statement> Rows(AppliedEvent<ReportRecommendations, RecommendationEvent> applied)
+    {
+        if (applied.Change is RecommendationsRedacted)
+        {
+            return [];
+        }
+
+        var waiting = applied.After.Items.Where(it => !it.IsAnswered || it.Again is not null);
+        return
+        [
+            Statement.Of($"DELETE FROM recommendation WHERE report = {applied.Id}"),
+            .. waiting.Select(it => Row(applied.Id, applied.After.Owner, it)),
+            .. Change(applied),
+        ];
+    }
+
+    private static Statement Row(string report, OrganisationId owner, Recommendation item)
+    {
+        long number = item.Number;
+        var again = item.Again?.ToString("O", CultureInfo.InvariantCulture);
+        return Statement.Of(
+            $"""
+            INSERT INTO recommendation (report, number, owner, service, again)
+            VALUES ({report}, {number}, {owner.Value}, {item.Service?.Value}, {again})
+            """
+        );
+    }
 
     private static IEnumerable<Statement> Change(AppliedEvent<ReportRecommendations, RecommendationEvent> applied) =>
         applied.Change switch

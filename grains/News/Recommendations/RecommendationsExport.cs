@@ -19,18 +19,20 @@ internal sealed class RecommendationsExport(
             it => it.Items.SelectMany(item => item.History).Sum(entry => entry.Text?.Length ?? 0),
             cancellation
         );
-        var reports = slice.Items.IsEmpty
-            ? []
-            : (
-                await readModel.Query(
-                    Statements.In(
-                        "SELECT id FROM update_row WHERE state = 'published' AND audience = 'public' AND id IN",
-                        slice.Items.Select(it => it.Update.Value)
-                    ),
-                    row => row.Text("id"),
-                    cancellation
-                )
-            ).ToHashSet(StringComparer.Ordinal);
+        if (slice.Items.IsEmpty)
+        {
+            return slice;
+        }
+
+        var publicIds = await readModel.Query(
+            Statements.In(
+                "SELECT id FROM update_row WHERE state = 'published' AND audience = 'public' AND id IN",
+                slice.Items.Select(it => it.Update.Value)
+            ),
+            row => row.Text("id"),
+            cancellation
+        );
+        var reports = publicIds.ToHashSet(StringComparer.Ordinal);
         return slice with { Items = slice.Items.RemoveAll(it => !reports.Contains(it.Update.Value)) };
     }
 }

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
@@ -10,7 +9,8 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Recommendations;
 
-/// <summary>Asks the grain of the update first what the caller may see, and whose report it is.</summary>
+/// <summary>Holds the recommendations of a report, the services' answers, and the observations that follow.</summary>
+/// <remarks>Asks the grain of the update first what the caller may see, and whose report it is.</remarks>
 [GrainType("recommendations")]
 internal sealed class RecommendationsGrain(
     IJournal<ReportRecommendations, RecommendationEvent> journal,
@@ -23,11 +23,17 @@ internal sealed class RecommendationsGrain(
     public async Task<Outcome<RecommendationsView>> Get(Caller by, CancellationToken cancellation)
     {
         var report = await GrainFactory.Update(Id).Get(by, cancellation);
-        return !report.Succeeded ? report.Refusal
-            : report.Value.State == UpdateState.Withdrawn ? UpdateRefusals.Withdrawn
-            : await Current(cancellation) is { State.Items.IsEmpty: false } current
-                ? await View(store, Journal.Stream, Id, current.Version, current.State, cancellation)
-            : RecommendationRefusals.NotFound;
+        if (ReportRecommendations.CheckReading(report) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (await Current(cancellation) is not { State.Items.IsEmpty: false } current)
+        {
+            return RecommendationRefusals.NotFound;
+        }
+
+        return await View(store, Journal.Stream, Id, current.Version, current.State, cancellation);
     }
 
     public async Task<Outcome<RecommendationsView>> Write(
@@ -41,17 +47,17 @@ internal sealed class RecommendationsGrain(
             [.. items.Select(it => it.Service).OfType<OrganisationId>().Distinct()],
             cancellation
         );
-        return !report.Succeeded
-            ? report.Refusal
-            : await RecordTexts(
-                command,
-                it => it.TextsOf(items),
-                (recommendations, texts) =>
-                    recommendations
-                        .Write(command.By, report.Value, items, texts, clock.Now())
-                        .Unless(WrittenRecommendationFields.All.CheckEach(items, [])),
-                cancellation
-            );
+        if (!report.Succeeded)
+        {
+            return report.Refusal;
+        }
+
+        return await RecordTexts(
+            command,
+            it => it.TextsOf(items),
+            (recommendations, texts) => recommendations.Write(command.By, report.Value, items, texts, clock.Now()),
+            cancellation
+        );
     }
 
     public Task<Outcome<RecommendationsView>> Put(
@@ -77,27 +83,28 @@ internal sealed class RecommendationsGrain(
         CancellationToken cancellation
     )
     {
-        var report = await Report(command.By, [], cancellation);
-        return !report.Succeeded
-            ? report.Refusal
-            : await RecordTexts(
-                command,
-                it => Text(it, number, RecommendationStep.Answered, answer.Text),
-                (recommendations, texts) =>
-                    recommendations
-                        .Answer(
-                            command.By,
-                            report.Value,
-                            number,
-                            answer,
-                            texts.FirstOrDefault()?.Hash,
-                            erasesEarlier,
-                            clock.Now(),
-                            Oslo.DayOf(clock.GetUtcNow())
-                        )
-                        .Unless(RecommendationAnswerFields.All.Check(answer)),
-                cancellation
-            );
+        var report = await Report(command.By, named: [], cancellation);
+        if (!report.Succeeded)
+        {
+            return report.Refusal;
+        }
+
+        return await RecordTexts(
+            command,
+            it => Text(it, number, RecommendationStep.Answered, answer.Text),
+            (recommendations, texts) =>
+                recommendations.Answer(
+                    command.By,
+                    report.Value,
+                    number,
+                    answer,
+                    texts.FirstOrDefault()?.Hash,
+                    erasesEarlier,
+                    clock.Now(),
+                    Oslo.DayOf(clock.GetUtcNow())
+                ),
+            cancellation
+        );
     }
 
     public async Task<Outcome<RecommendationsView>> See(
@@ -109,28 +116,29 @@ internal sealed class RecommendationsGrain(
         CancellationToken cancellation
     )
     {
-        var report = await Report(command.By, [], cancellation);
-        return !report.Succeeded
-            ? report.Refusal
-            : await RecordTexts(
-                command,
-                it => Text(it, number, RecommendationStep.Seen, text),
-                (recommendations, texts) =>
-                    recommendations
-                        .See(
-                            command.By,
-                            report.Value,
-                            number,
-                            text,
-                            texts.FirstOrDefault()?.Hash,
-                            again,
-                            erasesEarlier,
-                            clock.Now(),
-                            Oslo.DayOf(clock.GetUtcNow())
-                        )
-                        .Unless(CommandTextFields.Observation.Check(text)),
-                cancellation
-            );
+        var report = await Report(command.By, named: [], cancellation);
+        if (!report.Succeeded)
+        {
+            return report.Refusal;
+        }
+
+        return await RecordTexts(
+            command,
+            it => Text(it, number, RecommendationStep.Seen, text),
+            (recommendations, texts) =>
+                recommendations.See(
+                    command.By,
+                    report.Value,
+                    number,
+                    text,
+                    texts.FirstOrDefault()?.Hash,
+                    again,
+                    erasesEarlier,
+                    clock.Now(),
+                    Oslo.DayOf(clock.GetUtcNow())
+                ),
+            cancellation
+        );
     }
 
     public async Task Erase(Command command, CancellationToken cancellation)
@@ -147,48 +155,39 @@ internal sealed class RecommendationsGrain(
         string stream,
         UpdateId id,
         long version,
-        ReportRecommendations of,
+        ReportRecommendations recommendations,
         CancellationToken cancellation
     )
     {
         var texts = await store.ReadTexts(
             stream,
-            [.. of.Items.SelectMany(it => it.Entries).Select(it => it.Hash).OfType<string>().Distinct()],
+            [.. recommendations.Items.SelectMany(it => it.Entries).Select(it => it.Hash).OfType<string>().Distinct()],
             cancellation
         );
-        return new(
-            id,
-            version,
-            of.Owner,
-            [
-                .. of.Items.Select(recommendation => new RecommendationView(
-                    recommendation.Number,
-                    recommendation.Service,
-                    recommendation.Service is null
-                    && Body(recommendation.Written)?.Split('\n')[0] is { Length: > 0 } name
-                        ? name
-                        : null,
-                    [
-                        .. recommendation.Entries.Select(entry => new RecommendationEntry(
-                            entry.Step,
-                            entry.At,
-                            entry.By,
-                            TextOf(entry),
-                            entry.Answer,
-                            entry.Again
-                        )),
-                    ]
-                )),
-            ]
-        );
+        return new(id, version, recommendations.Owner, [.. recommendations.Items.Select(ViewOf)]);
+
+        RecommendationView ViewOf(Recommendation item) =>
+            new(item.Number, item.Service, ServiceNameOf(item), [.. item.Entries.Select(EntryOf)]);
+
+        RecommendationEntry EntryOf(StoredEntry entry) =>
+            new(entry.Step, entry.At, entry.By, TextOf(entry), entry.Answer, entry.Again);
+
+        string? ServiceNameOf(Recommendation item) =>
+            item.Service is null && Body(item.Written)?.Split('\n')[0] is { Length: > 0 } name ? name : null;
 
         string? Body(StoredEntry entry) => entry.Hash is { } hash ? texts.GetValueOrDefault(hash)?.Body : null;
 
         // The first line of what the centre writes is the name of the service.
-        string? TextOf(StoredEntry entry) =>
-            Body(entry) is not { } body ? null
-            : entry.Step == RecommendationStep.Written ? body[(body.IndexOf('\n', StringComparison.Ordinal) + 1)..]
-            : body;
+        string? TextOf(StoredEntry entry)
+        {
+            var body = Body(entry);
+            if (body is null || entry.Step != RecommendationStep.Written)
+            {
+                return body;
+            }
+
+            return body[(body.IndexOf('\n', StringComparison.Ordinal) + 1)..];
+        }
     }
 
     /// <summary>The grain is not reentrant, so no other command comes between reading the list and writing it.</summary>
@@ -205,22 +204,16 @@ internal sealed class RecommendationsGrain(
             recommendation.Service,
             recommendation.Name
         ));
-        return await Write(
-            command with
-            {
-                Expected = command.Expected ?? Journal.Durable.Version,
-            },
-            change([.. items]),
-            cancellation
-        );
+        var conditional = command with { Expected = command.Expected ?? Journal.Durable.Version };
+        return await Write(conditional, change([.. items]), cancellation);
     }
 
     private static ImmutableArray<StoredText> Text(
-        ReportRecommendations of,
+        ReportRecommendations recommendations,
         int number,
         RecommendationStep step,
         string text
-    ) => of.TextOf(number, step, text) is { } stored ? [stored] : [];
+    ) => recommendations.TextOf(number, step, text) is { } stored ? [stored] : [];
 
     /// <summary>Records a decision with its texts, and erases those that it lists. Both are fixed before it, so they must still be right with it.</summary>
     private async Task<Outcome<RecommendationsView>> RecordTexts(

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
@@ -9,48 +10,6 @@ using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Recommendations;
-
-/// <summary>The events of a report's recommendations. Their names are stored in the journal permanently.</summary>
-[JsonDerivedType(typeof(RecommendationsChanged), "recommendations.changed")]
-[JsonDerivedType(typeof(RecommendationAnswered), "recommendations.answered")]
-[JsonDerivedType(typeof(RecommendationSeen), "recommendations.seen")]
-[JsonDerivedType(typeof(RecommendationsRedacted), "recommendations.redacted")]
-internal abstract record RecommendationEvent;
-
-/// <param name="Owner">The centre that writes them.</param>
-/// <param name="Items">All of them, in their order; empty if they were erased.</param>
-/// <param name="At">When.</param>
-/// <param name="IsPublic">True if everybody may read the report.</param>
-internal sealed record RecommendationsChanged(
-    OrganisationId Owner,
-    ImmutableArray<ListedRecommendation> Items,
-    DateTimeOffset At,
-    bool IsPublic
-) : RecommendationEvent;
-
-/// <param name="Entry">The answer.</param>
-/// <param name="IsPublic">True if everybody may read the report.</param>
-internal sealed record RecommendationAnswered(int Number, StoredEntry Entry, bool IsPublic) : RecommendationEvent;
-
-/// <inheritdoc cref="RecommendationAnswered"/>
-internal sealed record RecommendationSeen(int Number, StoredEntry Entry, bool IsPublic) : RecommendationEvent;
-
-/// <summary>Texts were erased.</summary>
-internal sealed record RecommendationsRedacted(ImmutableArray<string> Hashes) : RecommendationEvent;
-
-/// <param name="Service">The service; null if it is no member. Then its name is the first line of the text.</param>
-/// <param name="Hash">The hash of the text.</param>
-internal sealed record ListedRecommendation(int Number, OrganisationId? Service, string Hash);
-
-/// <summary>A step in the history of a recommendation, with the hash of its text; null if that was erased.</summary>
-internal sealed record StoredEntry(
-    RecommendationStep Step,
-    DateTimeOffset At,
-    OrganisationId By,
-    string? Hash,
-    ServiceAnswer? Answer = null,
-    DateOnly? Again = null
-);
 
 /// <param name="Service">The service; null if it is no member.</param>
 /// <param name="Entries">Its history, oldest first.</param>
@@ -102,33 +61,33 @@ internal sealed record ReportRecommendations
     public ImmutableArray<StoredText> TextsOf(ImmutableArray<WrittenRecommendation> items)
     {
         var last = Last;
-        return
-        [
-            .. items.Select(recommendation =>
-            {
-                var text =
-                    $"{(recommendation.Service is null ? recommendation.Name?.Trim() : "")}\n{recommendation.Text.Trim()}";
-                var number = recommendation.Number ?? ++last;
-                var entries = Find(number)?.Entries ?? [];
-                var current = entries
-                    .Select((entry, place) => (entry, place))
-                    .LastOrDefault(one => one.entry.Step == RecommendationStep.Written);
-                return
-                    current.entry is { } now && TextOf(number, current.place, text) is var same && same.Hash == now.Hash
-                    ? same
-                    : TextOf(number, entries.Length, text);
-            }),
-        ];
+        return [.. items.Select(it => TextOf(it.Number ?? ++last, it))];
     }
 
     /// <summary>The text of a new answer or observation, as it is stored. One that repeats the last keeps its hash.</summary>
-    public StoredText? TextOf(int number, RecommendationStep step, string text) =>
-        Find(number) is not { Entries: var entries } ? null
-        : entries[^1].Step == step
-        && TextOf(number, entries.Length - 1, text.Trim()) is var same
-        && same.Hash == entries[^1].Hash
-            ? same
-        : TextOf(number, entries.Length, text.Trim());
+    public StoredText? TextOf(int number, RecommendationStep step, string text)
+    {
+        if (Find(number) is not { Entries: var entries })
+        {
+            return null;
+        }
+
+        var unchanged =
+            entries[^1].Step == step ? TextIfUnchanged(number, entries.Length - 1, entries[^1], text.Trim()) : null;
+        return unchanged ?? TextOf(number, entries.Length, text.Trim());
+    }
+
+    /// <summary>Recommendations can be read with their report, until it is withdrawn.</summary>
+    /// <param name="report">The report as the caller sees it.</param>
+    public static Refusal? CheckReading(Outcome<UpdateView> report)
+    {
+        if (!report.Succeeded)
+        {
+            return report.Refusal;
+        }
+
+        return report.Value.State == UpdateState.Withdrawn ? UpdateRefusals.Withdrawn : null;
+    }
 
     /// <param name="items">All recommendations, in their order.</param>
     /// <param name="texts">Their texts, from <see cref="TextsOf"/>.</param>
@@ -150,7 +109,10 @@ internal sealed record ReportRecommendations
             return RecommendationRefusals.NotTheOwner;
         }
 
-        var refusal = CannotChange(report) ?? CheckItems(report, items) ?? CheckNumbers(items, listed);
+        var refusal = CannotChange(report)
+            ?? CheckItems(report, items)
+            ?? CheckNumbers(items, listed)
+            ?? WrittenRecommendationFields.All.CheckEach(items, stored: []);
         if (refusal is not null)
         {
             return refusal;
@@ -222,15 +184,22 @@ internal sealed record ReportRecommendations
 
         var answering =
             recommendation.Service is { } service && !report.Unattended.Contains(service) ? service : report.Owner;
+        if (!by.MayEditFor(answering))
+        {
+            return RecommendationRefusals.NotTheService;
+        }
+
+        var lacksDate = answer is { Again: null, Answer: not ServiceAnswer.WillNot };
+        var refusal = CannotAnswer(report, answer.Text, answer.Again, today)
+            ?? (lacksDate ? RecommendationRefusals.NoDate : null)
+            ?? RecommendationAnswerFields.All.Check(answer);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
         StoredEntry entry = new(RecommendationStep.Answered, now, answering, hash, answer.Answer, answer.Again);
-        return !by.MayEditFor(answering) ? RecommendationRefusals.NotTheService
-            : (
-                CannotAnswer(report, answer.Text, answer.Again, today)
-                ?? (answer is { Again: null, Answer: not ServiceAnswer.WillNot } ? RecommendationRefusals.NoDate : null)
-            )
-                is { } refusal
-                ? refusal
-            : Follow(recommendation, entry, new RecommendationAnswered(number, entry, report.IsPublic), erasesEarlier);
+        return Follow(recommendation, entry, new RecommendationAnswered(number, entry, report.IsPublic), erasesEarlier);
     }
 
     /// <summary>Records what was seen when both looked again. The parameters are those of <see cref="Answer"/>.</summary>
@@ -251,16 +220,23 @@ internal sealed record ReportRecommendations
             return RecommendationRefusals.NoSuchNumber;
         }
 
-        var looking = by.MayEditFor(report.Owner) || recommendation.Service is not { } service ? report.Owner : service;
-        StoredEntry entry = new(RecommendationStep.Seen, now, looking, hash, Again: again);
-        return !by.MayEditFor(looking) ? RecommendationRefusals.NotTheService
-            : (
-                CannotAnswer(report, text, again, today)
-                ?? (recommendation.IsAnswered ? null : RecommendationRefusals.NotAnswered)
-            )
-                is { } refusal
-                ? refusal
-            : Follow(recommendation, entry, new RecommendationSeen(number, entry, report.IsPublic), erasesEarlier);
+        var observer =
+            by.MayEditFor(report.Owner) || recommendation.Service is not { } service ? report.Owner : service;
+        if (!by.MayEditFor(observer))
+        {
+            return RecommendationRefusals.NotTheService;
+        }
+
+        var refusal = CannotAnswer(report, text, again, today)
+            ?? (recommendation.IsAnswered ? null : RecommendationRefusals.NotAnswered)
+            ?? CommandTextFields.Observation.Check(text);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        StoredEntry entry = new(RecommendationStep.Seen, now, observer, hash, Again: again);
+        return Follow(recommendation, entry, new RecommendationSeen(number, entry, report.IsPublic), erasesEarlier);
     }
 
     /// <summary>Erases all of them with the report.</summary>
@@ -282,39 +258,26 @@ internal sealed record ReportRecommendations
             },
             RecommendationAnswered answered => With(answered.Number, answered.Entry),
             RecommendationSeen seen => With(seen.Number, seen.Entry),
-            RecommendationsRedacted redacted => this with
-            {
-                Items =
-                [
-                    .. Items.Select(item =>
-                        item with
-                        {
-                            Entries =
-                            [
-                                .. item.Entries.Select(entry =>
-                                    redacted.Hashes.Contains(entry.Hash!) ? entry with { Hash = null } : entry
-                                ),
-                            ],
-                        }
-                    ),
-                ],
-            },
+            RecommendationsRedacted redacted => this with { Items = [.. Items.Select(it => After(it, redacted))] },
             _ => this,
         };
 
-    private Recommendation After(ListedRecommendation now, RecommendationsChanged change)
+    private static Recommendation After(Recommendation item, RecommendationsRedacted redacted)
     {
-        var before = Find(now.Number);
-        return before is not null && (before.Service, before.Written.Hash) == (now.Service, now.Hash)
-            ? before
-            : new(
-                now.Number,
-                now.Service,
-                [
-                    .. before?.Entries ?? [],
-                    new StoredEntry(RecommendationStep.Written, change.At, change.Owner, now.Hash),
-                ]
-            );
+        var entries = item.Entries.Select(it => redacted.Hashes.Contains(it.Hash!) ? it with { Hash = null } : it);
+        return item with { Entries = [.. entries] };
+    }
+
+    private Recommendation After(ListedRecommendation listed, RecommendationsChanged change)
+    {
+        var before = Find(listed.Number);
+        if (before is not null && (before.Service, before.Written.Hash) == (listed.Service, listed.Hash))
+        {
+            return before;
+        }
+
+        StoredEntry written = new(RecommendationStep.Written, change.At, change.Owner, listed.Hash);
+        return new(listed.Number, listed.Service, [.. before?.Entries ?? [], written]);
     }
 
     private ReportRecommendations With(int number, StoredEntry entry) =>
@@ -366,26 +329,49 @@ internal sealed record ReportRecommendations
                 .Except(current)
                 .OfType<string>(),
         ];
-        return hashes.IsEmpty
-            ? changes.IsEmpty
-                ? Decision.AlreadySo
-                : changes
-            : changes.Add(new RecommendationsRedacted(hashes));
+        return hashes.IsEmpty ? changes : changes.Add(new RecommendationsRedacted(hashes));
     }
 
-    private static Refusal? CannotAnswer(ReportFacts report, string text, DateOnly? again, DateOnly today) =>
-        CannotChange(report)
-        ?? (
-            report.State != UpdateState.Published ? RecommendationRefusals.NotPublished
-            : string.IsNullOrWhiteSpace(text) ? RecommendationRefusals.NoText
-            : again <= today ? RecommendationRefusals.DateToCome
-            : null
-        );
+    private static Refusal? CannotAnswer(ReportFacts report, string text, DateOnly? again, DateOnly today)
+    {
+        if (CannotChange(report) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (report.State != UpdateState.Published)
+        {
+            return RecommendationRefusals.NotPublished;
+        }
+
+        if (string.IsNullOrWhiteSpace(text))
+        {
+            return RecommendationRefusals.NoText;
+        }
+
+        return again <= today ? RecommendationRefusals.DateToCome : null;
+    }
 
     private static Refusal? CannotChange(ReportFacts report) =>
         report.State is UpdateState.Draft or UpdateState.Inviting or UpdateState.Published
             ? null
             : UpdateRefusals.IsWithdrawn;
+
+    private StoredText TextOf(int number, WrittenRecommendation item)
+    {
+        var serviceName = item.Service is null ? item.Name?.Trim() : "";
+        var text = $"{serviceName}\n{item.Text.Trim()}";
+        var entries = Find(number)?.Entries ?? [];
+        var (place, current) = entries.Index().LastOrDefault(it => it.Item.Step == RecommendationStep.Written);
+        var unchanged = current is null ? null : TextIfUnchanged(number, place, current, text);
+        return unchanged ?? TextOf(number, entries.Length, text);
+    }
+
+    private static StoredText? TextIfUnchanged(int number, int place, StoredEntry entry, string text)
+    {
+        var stored = TextOf(number, place, text);
+        return stored.Hash == entry.Hash ? stored : null;
+    }
 
     /// <summary>The place makes the hash of each text its own, so that erasing one leaves the others.</summary>
     private static StoredText TextOf(int number, int place, string text) =>

@@ -39,7 +39,7 @@ internal sealed record DocumentItems(
         for (var i = 0; i < items.Length; i++)
         {
             var names = KeyNames.Of(source, keys[i], pages[i]);
-            if (repetitions.IsOne(items[i], keys[i]) || !found.TryAdd(names[0], (items[i], names)))
+            if (repetitions.IsRepeated(items[i], keys[i]) || !found.TryAdd(names[0], (items[i], names)))
             {
                 repeated.Add(new(items[i].Link, DropCodes.Repeated));
             }
@@ -53,21 +53,16 @@ internal sealed record DocumentItems(
         var isFirst = before is { Items: null, Succeeded: not null };
         var changed = found
             .Where(it => !ReadItems.IsAsBefore(last.GetValueOrDefault(it.Key), known[it.Key]))
-            .Select(it =>
-                Incoming(
-                    source,
-                    settings,
-                    it.Value.Item,
-                    renamed.TryGetValue(it.Key, out var old) ? it.Value.Keys.Add(old) : it.Value.Keys,
-                    isFirst
-                )
-            )
+            .Select(it => Incoming(source, settings, it.Value.Item, WithFormerKey(it.Key, it.Value.Keys), isFirst))
             .OrderBy(it => it.Published ?? now)
             .ToImmutableArray();
         var pictures = found
             .Where(it => !isFirst && !last.ContainsKey(it.Key) && !it.Value.Item.Pictures.IsEmpty)
             .ToImmutableDictionary(it => it.Key, it => it.Value.Item.Pictures);
         return new(changed, isWhole ? known : before.Items?.SetItems(known), repeated.ToImmutable(), pictures);
+
+        ImmutableArray<string> WithFormerKey(string key, ImmutableArray<string> all) =>
+            renamed.TryGetValue(key, out var former) ? all.Add(former) : all;
     }
 
     private static IncomingItem Incoming(
@@ -88,22 +83,21 @@ internal sealed record DocumentItems(
             item.Link,
             item.Published,
             settings.IsHeld,
-            isFirst
-                ? item.Plain.Length == 0 || item.Plain == item.Title
-                    ? item.Title
-                    : $"{item.Title}\n{item.Plain}"
-                : null
+            isFirst ? WordsOf(item) : null
         )
         {
             Media = item.Media,
         };
 
+    private static string WordsOf(CleanItem item) =>
+        item.Plain.Length == 0 || item.Plain == item.Title ? item.Title : $"{item.Title}\n{item.Plain}";
+
     /// <summary>Finds repeated items without a permanent id, such as a post that a program has found under two URLs.</summary>
     private sealed class Repetitions
     {
-        private readonly Dictionary<string, List<DateTimeOffset?>> _said = new(StringComparer.Ordinal);
+        private readonly Dictionary<string, List<DateTimeOffset?>> _datesByText = new(StringComparer.Ordinal);
 
-        public bool IsOne(CleanItem item, ImmutableArray<ItemKey> keys)
+        public bool IsRepeated(CleanItem item, ImmutableArray<ItemKey> keys)
         {
             if (keys.Any(it => it.Kind is KeyKind.Post or KeyKind.Id or KeyKind.Address))
             {
@@ -113,7 +107,7 @@ internal sealed record DocumentItems(
             NewsText saying = new(item.Title, item.Plain);
             var text =
                 $"{Fingerprint.Normal(item.Title)}\n{Fingerprint.Normal(item.Plain)}\n{(item.Plain.Length == 0 ? string.Join('\n', item.Pictures) : "")}";
-            var times = _said.TryGetValue(text, out var known) ? known : _said[text] = [];
+            var times = _datesByText.TryGetValue(text, out var known) ? known : _datesByText[text] = [];
             var isOne = times.Exists(it =>
                 it is not { } other || DuplicateRules.AreNear(saying, item.Published, other, isOfOneSource: true)
             );

@@ -51,35 +51,30 @@ internal sealed record PollRecord
     public PollRecord With(IEnumerable<(IncomingItem Item, TakenAs As)> outcomes)
     {
         var notTaken = outcomes.Where(it => it.As is TakenAs.Twin or TakenAs.Elsewhere).ToList();
+        var dropped = notTaken.Select(it => new DroppedItem(it.Item.Link, CodeOf(it.As)));
         return this with
         {
             Items = Items?.RemoveRange(notTaken.Select(it => it.Item.Keys[0])),
-            Dropped =
-            [
-                .. Dropped
-                    .Concat(
-                        notTaken.Select(it => new DroppedItem(
-                            it.Item.Link,
-                            it.As == TakenAs.Twin ? DropCodes.SaidHere : DropCodes.FromAnotherSource
-                        ))
-                    )
-                    .Take(SourceReader.MostListed),
-            ],
+            Dropped = [.. Dropped.Concat(dropped).Take(SourceReader.MostListed)],
         };
+
+        static string CodeOf(TakenAs outcome) =>
+            outcome == TakenAs.Twin ? DropCodes.SaidHere : DropCodes.FromAnotherSource;
     }
 }
 
 /// <summary>Stores the results of polls. They are not part of the read model: what follows from them is in the event log.</summary>
 internal sealed class PollRecords(IEventStore store, IReadModel readModel) : ISingleton
 {
-    public async Task<PollRecord> Read(SourceId source, CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"SELECT data FROM source_poll WHERE source = {source.Value}",
-                row => JournalJson.Read<PollRecord>(row.Text("data")),
-                cancellation
-            )
-        ).FirstOrDefault() ?? PollRecord.None;
+    public async Task<PollRecord> Read(SourceId source, CancellationToken cancellation)
+    {
+        var records = await readModel.Query(
+            $"SELECT data FROM source_poll WHERE source = {source.Value}",
+            row => JournalJson.Read<PollRecord>(row.Text("data")),
+            cancellation
+        );
+        return records.FirstOrDefault() ?? PollRecord.None;
+    }
 
     /// <summary>Replaces the record; returns false if the source was changed in the meantime, because the record is based on its old settings.</summary>
     public async Task<bool> Write<T>(
@@ -106,15 +101,16 @@ internal sealed class PollRecords(IEventStore store, IReadModel readModel) : ISi
         ) is AppendResult.Appended;
 
     /// <summary>The statement to write a record in the transaction of an event.</summary>
-    public static Statement Put(SourceId source, PollRecord record) =>
-        Statement.Of(
+    public static Statement Put(SourceId source, PollRecord record)
+    {
+        var data = JournalJson.Write(record);
+        return Statement.Of(
             $"""
-            INSERT INTO source_poll (source, next, data) VALUES ({source.Value}, {record.Next}, {JournalJson.Write(
-                record
-            )})
+            INSERT INTO source_poll (source, next, data) VALUES ({source.Value}, {record.Next}, {data})
             ON CONFLICT (source) DO UPDATE SET next = excluded.next, data = excluded.data
             """
         );
+    }
 
     /// <summary>The statement to delete a record in the transaction that removes the source.</summary>
     public static Statement Forget(SourceId source) =>

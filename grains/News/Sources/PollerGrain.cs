@@ -7,9 +7,8 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Sources;
 
-/// <summary>
-/// Checks every few seconds which sources are due, and polls a limited number in parallel. Reentrant, so that a slow round blocks no other call.
-/// </summary>
+/// <summary>Checks every few seconds which sources are due, and polls a limited number in parallel.</summary>
+/// <remarks>Reentrant, so that a slow round blocks no other call.</remarks>
 [GrainType("poller"), Reentrant]
 internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clock, ILogger<PollerGrain> log)
     : PollingGrain(clock),

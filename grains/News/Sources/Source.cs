@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
+using NetworkBackend.Centres;
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
@@ -30,6 +32,10 @@ internal sealed record Source
     public Refusal? Hidden(Caller by) =>
         State == SourceState.Unknown || !by.MayReadFor(Centre) ? SourceRefusals.NotFound : null;
 
+    /// <summary>A closed centre registers no source. The grain asks this first, so a repeated command is refused too.</summary>
+    public static Refusal? CheckCentreIsOpen(bool isClosed) => isClosed ? CentreRefusals.Closed : null;
+
+    /// <summary>Registers the source. <see cref="CheckCentreIsOpen"/> comes before these rules.</summary>
     public Decision<SourceEvent> Register(Caller by, SourceDraft draft, bool isCentre, DateTimeOffset now)
     {
         if (Settings is not null)
@@ -49,14 +55,16 @@ internal sealed record Source
 
         var isHeld = draft.IsHeld || !by.MayPublishUpdates();
         SourceSettings settings = new(draft.Address, draft.Label, draft.Language, isHeld);
-        return Check(settings) is { } refusal ? refusal : new SourceRegistered(draft.Centre, Clean(settings), now);
+        var refusal = Check(settings) ?? SourceDraftFields.All.Check(draft);
+        return refusal is not null ? refusal : new SourceRegistered(draft.Centre, Clean(settings), now);
     }
 
-    public Decision<SourceEvent> Change(Caller by, SourceChange change)
+    /// <param name="closedCentres">The source's centre, if it has closed down. It cannot resume the source then.</param>
+    public Decision<SourceEvent> Change(Caller by, SourceChange change, ImmutableArray<OrganisationId> closedCentres)
     {
-        if (ForEditors(by) is { } no)
+        if (ForEditors(by) is { } forbidden)
         {
-            return no;
+            return forbidden;
         }
 
         SourceSettings requested = new(
@@ -71,26 +79,26 @@ internal sealed record Source
         }
 
         var settings = Clean(requested);
-        if (
-            !settings.IsHeld
-            && (settings.Address, settings.IsHeld) != (Settings!.Address, Settings.IsHeld)
-            && !by.MayPublishUpdates()
-        )
+        var startsPublishing = !settings.IsHeld && (Settings!.IsHeld || settings.Address != Settings.Address);
+        if (startsPublishing && !by.MayPublishUpdates())
         {
             return UpdateRefusals.PublishOutOfScope;
         }
 
-        ImmutableArray<SourceEvent> events =
-        [
-            .. settings == Settings ? [] : new SourceEvent[] { new SourceChanged(settings) },
-            .. (change.IsStopped, State) switch
-            {
-                (true, not SourceState.Stopped) => new SourceEvent[] { new SourceStopped(null) },
-                (false, SourceState.Stopped) => [new SourceResumed()],
-                _ => [],
-            },
-        ];
-        return events.IsEmpty ? Decision.AlreadySo : events;
+        var tooLong = SourceDraftFields.Address.Check(change.Address) ?? SourceDraftFields.Label.Check(change.Label);
+        if (tooLong is not null)
+        {
+            return tooLong;
+        }
+
+        ImmutableArray<SourceEvent> changed = settings == Settings ? [] : [new SourceChanged(settings)];
+        Decision<SourceEvent> decision = (change.IsStopped, State) switch
+        {
+            (true, not SourceState.Stopped) => changed.Add(new SourceStopped(Code: null)),
+            (false, SourceState.Stopped) => changed.Add(new SourceResumed()),
+            _ => changed,
+        };
+        return decision.UnlessClosed(closedCentres, it => it is SourceResumed ? closedCentres : []);
     }
 
     public Decision<SourceEvent> Remove(Caller by) => ForEditors(by) is { } refusal ? refusal : new SourceRemoved();
@@ -108,25 +116,20 @@ internal sealed record Source
             return Decision.AlreadySo;
         }
 
-        ImmutableArray<SourceEvent> events =
-        [
-            .. attempt.MovedTo is { } address && address != Settings!.Address
-                ? new SourceEvent[] { new SourceMoved(address) }
-                : [],
-            .. attempt switch
-            {
-                { IsGone: true } => new SourceEvent[] { new SourceStopped(SourceRefusals.GoneCode) },
-                { Failure: { } code, Failures: >= SourceAttempt.FailuresThatCount } => State == SourceState.Failing
-                && Reason == code
-                    ? []
-                    : [new SourceFailing(code)],
-                { Failure: not null } => [],
-                { SilentSince: { } last } => State == SourceState.Silent ? [] : [new SourceSilent(last)],
-                _ => State == SourceState.Healthy ? [] : [new SourceHealthy()],
-            },
-        ];
-        return events.IsEmpty ? Decision.AlreadySo : events;
+        ImmutableArray<SourceEvent> moved =
+            attempt.MovedTo is { } address && address != Settings!.Address ? [new SourceMoved(address)] : [];
+        return HealthChangeAfter(attempt) is { } change ? moved.Add(change) : moved;
     }
+
+    private SourceEvent? HealthChangeAfter(SourceAttempt attempt) =>
+        attempt switch
+        {
+            { IsGone: true } => new SourceStopped(SourceRefusals.GoneCode),
+            { Failure: not null, Failures: < SourceAttempt.FailuresThatCount } => null,
+            { Failure: { } code } => State == SourceState.Failing && Reason == code ? null : new SourceFailing(code),
+            { SilentSince: { } last } => State == SourceState.Silent ? null : new SourceSilent(last),
+            _ => State == SourceState.Healthy ? null : new SourceHealthy(),
+        };
 
     public Source With(SourceEvent change) =>
         change switch

@@ -38,52 +38,50 @@ internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEven
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Source, SourceEvent> happened) => [happened.After.Centre];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Source, SourceEvent> applied) => [applied.After.Centre];
 
     public ImmutableArray<Statement> Rows(AppliedEvent<Source, SourceEvent> applied) =>
-        [.. Row(applied), .. Address(applied), .. Notice(applied)];
+        [Row(applied), .. Address(applied), .. Notice(applied)];
 
-    private static IEnumerable<Statement> Row(AppliedEvent<Source, SourceEvent> applied) =>
-        applied.Change is SourceRemoved
-            ? [Statement.Of($"DELETE FROM source_row WHERE id = {applied.Id}")]
-            :
-            [
-                Statement.Of(
-                    $"""
-                    INSERT INTO source_row (id, version, centre, data) VALUES ({applied.Id}, {applied.Version}, {applied.After.Centre.Value}, {JournalJson.Write(
-                        applied.After
-                    )})
-                    ON CONFLICT (id) DO UPDATE SET version = excluded.version, data = excluded.data
-                    """
-                ),
-            ];
+    private static Statement Row(AppliedEvent<Source, SourceEvent> applied)
+    {
+        if (applied.Change is SourceRemoved)
+        {
+            return Statement.Of($"DELETE FROM source_row WHERE id = {applied.Id}");
+        }
+
+        var data = JournalJson.Write(applied.After);
+        return Statement.Of(
+            $"""
+            INSERT INTO source_row (id, version, centre, data) VALUES ({applied.Id}, {applied.Version}, {applied.After.Centre.Value}, {data})
+            ON CONFLICT (id) DO UPDATE SET version = excluded.version, data = excluded.data
+            """
+        );
+    }
 
     private static IEnumerable<Statement> Address(AppliedEvent<Source, SourceEvent> applied)
     {
-        var was = AddressOf(applied.Before);
-        var now = AddressOf(applied.After);
-        return was == now
-            ? []
-            :
-            [
-                .. was is null
-                    ? []
-                    : new[]
-                    {
-                        Statement.Of(
-                            $"DELETE FROM source_address WHERE centre = {applied.After.Centre.Value} AND address = {was}"
-                        ),
-                    },
-                .. now is null
-                    ? []
-                    : new[]
-                    {
-                        Statement.Of(
-                            $"INSERT INTO source_address (centre, address, source) VALUES ({applied.After.Centre.Value}, {now}, {applied.Id}) ON CONFLICT DO NOTHING",
-                            AddressRule
-                        ),
-                    },
-            ];
+        var before = AddressOf(applied.Before);
+        var after = AddressOf(applied.After);
+        if (before == after)
+        {
+            yield break;
+        }
+
+        if (before is not null)
+        {
+            yield return Statement.Of(
+                $"DELETE FROM source_address WHERE centre = {applied.After.Centre.Value} AND address = {before}"
+            );
+        }
+
+        if (after is not null)
+        {
+            yield return Statement.Of(
+                $"INSERT INTO source_address (centre, address, source) VALUES ({applied.After.Centre.Value}, {after}, {applied.Id}) ON CONFLICT DO NOTHING",
+                AddressRule
+            );
+        }
     }
 
     private static string? AddressOf(Source source) =>

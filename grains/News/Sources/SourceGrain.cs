@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Intake;
 using NetworkBackend.Journals;
 using NetworkBackend.Outcomes;
@@ -14,7 +13,8 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Sources;
 
-/// <summary>A source of imported news. Reentrant, so that its health can be read during a slow poll; there is only one poll at a time.</summary>
+/// <summary>Holds a source of imported news, polls it, and receives the deliveries of its hub.</summary>
+/// <remarks>Reentrant, so that its health can be read during a slow poll; there is only one poll at a time.</remarks>
 [GrainType("source"), Reentrant]
 internal sealed partial class SourceGrain(
     IJournal<Source, SourceEvent> journal,
@@ -27,12 +27,12 @@ internal sealed partial class SourceGrain(
     ILogger<SourceGrain> log
 ) : EventSourcedGrain<Source, SourceEvent>(journal), ISourceGrain
 {
-    private const int MostAttempts = 5;
+    private const int MaxAttempts = 5;
 
     /// <summary>The maximum number of waiting deliveries from a hub. What is dropped is found by the next poll.</summary>
-    private const int MostWaiting = 8;
+    private const int MaxPendingDeliveries = 8;
 
-    private static readonly TimeSpan afterHub = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan pollDelayAfterDelivery = TimeSpan.FromMinutes(1);
 
     /// <summary>Serialises changes of the poll record, because each one is based on the current one.</summary>
     private readonly SerialQueue _recording = new();
@@ -43,16 +43,17 @@ internal sealed partial class SourceGrain(
 
     public async Task<Outcome<SourceView>> Register(Command command, SourceDraft draft, CancellationToken cancellation)
     {
-        if (await GrainFactory.IsClosed(draft.Centre, cancellation))
+        var isClosed = await GrainFactory.IsClosed(draft.Centre, cancellation);
+        if (Source.CheckCentreIsOpen(isClosed) is { } refusal)
         {
-            return CentreRefusals.Closed;
+            return refusal;
         }
 
         var isCentre = (await GrainFactory.CentreQueries.Missing([draft.Centre], cancellation)).IsEmpty;
         var now = clock.Now();
         return await Record(
             command,
-            it => it.Register(command.By, draft, isCentre, now).Unless(SourceDraftFields.All.Check(draft)),
+            it => it.Register(command.By, draft, isCentre, now),
             PollRecords.Put(Id, new() { Next = PollSchedule.First(Id.Value, now) }),
             cancellation
         );
@@ -68,31 +69,9 @@ internal sealed partial class SourceGrain(
 
     public async Task<Outcome<SourceView>> Change(Command command, SourceChange change, CancellationToken cancellation)
     {
-        // After a change of the URL, or a restart, the next poll follows soon.
-        var isNews = change.Address is not null || change.IsStopped is not null;
-        var soon = !isNews
-            ? null
-            : PollRecords.Put(
-                Id,
-                await records.Read(Id, cancellation) with
-                {
-                    Next = change.IsStopped == true ? null : PollSchedule.First(Id.Value, clock.Now()),
-                    Failures = 0,
-                    Push = null,
-                }
-            );
+        var poll = await ResetPolling(change, cancellation);
         var closed = await GrainFactory.ClosedAmong([Journal.Durable.State.Centre], command.By, cancellation);
-        var tooLong = SourceDraftFields.Address.Check(change.Address) ?? SourceDraftFields.Label.Check(change.Label);
-        return await Record(
-            command,
-            source =>
-                source
-                    .Change(command.By, change)
-                    .Unless(tooLong)
-                    .UnlessClosed(closed, one => one is SourceResumed ? closed : []),
-            soon,
-            cancellation
-        );
+        return await Record(command, it => it.Change(command.By, change, closed), poll, cancellation);
     }
 
     public Task<Outcome<SourceView>> Remove(Command command, CancellationToken cancellation) =>
@@ -131,7 +110,7 @@ internal sealed partial class SourceGrain(
         return await _recording.Do(async () =>
         {
             // The source may be changed in the meantime; then this is tried again.
-            for (var i = 0; i < MostAttempts; i++)
+            for (var i = 0; i < MaxAttempts; i++)
             {
                 await Journal.Refresh(cancellation);
                 var record = await records.Read(Id, cancellation);
@@ -141,19 +120,8 @@ internal sealed partial class SourceGrain(
                     return false;
                 }
 
-                if (
-                    await records.Write(
-                        Id,
-                        Journal,
-                        Journal.Durable.Version,
-                        record with
-                        {
-                            Push = push,
-                        },
-                        now,
-                        cancellation
-                    )
-                )
+                var answered = record with { Push = push };
+                if (await records.Write(Id, Journal, Journal.Durable.Version, answered, now, cancellation))
                 {
                     return true;
                 }
@@ -190,9 +158,9 @@ internal sealed partial class SourceGrain(
         }
 
         await ReadSoon(cancellation);
-        if (_readings.Count < MostWaiting)
+        if (_readings.Count < MaxPendingDeliveries)
         {
-            _ = TakeIn(document, delivery.MediaType);
+            _ = ImportDelivery(document, delivery.MediaType);
         }
 
         return Heard.TakenIn;
@@ -204,52 +172,50 @@ internal sealed partial class SourceGrain(
             .All.WaitAsync(cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
 
+    /// <summary>After a change of the URL, or a restart, the next poll follows soon. Null if the change does not affect polling.</summary>
+    private async Task<Statement?> ResetPolling(SourceChange change, CancellationToken cancellation)
+    {
+        if (change is { Address: null, IsStopped: null })
+        {
+            return null;
+        }
+
+        var record = await records.Read(Id, cancellation);
+        DateTimeOffset? next = change.IsStopped == true ? null : PollSchedule.First(Id.Value, clock.Now());
+        return PollRecords.Put(Id, record with { Next = next, Failures = 0, Push = null });
+    }
+
     /// <summary>Schedules a poll before a delivery is acknowledged: the hub does not repeat it, so the poll finds what could not be imported.</summary>
     private Task<bool> ReadSoon(CancellationToken cancellation) =>
         _recording.Do(async () =>
         {
             var record = await records.Read(Id, cancellation);
-            var soon = clock.Now() + afterHub;
-            return record.Next <= soon
-                || await records.Write(
-                    Id,
-                    Journal,
-                    Journal.Durable.Version,
-                    record with
-                    {
-                        Next = soon,
-                    },
-                    clock.Now(),
-                    cancellation
-                );
+            var soon = clock.Now() + pollDelayAfterDelivery;
+            if (record.Next <= soon)
+            {
+                return true;
+            }
+
+            var rescheduled = record with { Next = soon };
+            return await records.Write(Id, Journal, Journal.Durable.Version, rescheduled, clock.Now(), cancellation);
         });
 
     /// <summary>Imports a delivery in the background. Never throws, because nobody awaits it.</summary>
-    private async Task TakeIn(ReadOnlyMemory<byte> document, string? mediaType)
+    private async Task ImportDelivery(ReadOnlyMemory<byte> document, string? mediaType)
     {
         try
         {
-            await _readings.Do(() =>
-                ReadIt(
-                    (before, centre, now) =>
-                        Task.FromResult(
-                            SourceReader.Delivered(
-                                Id,
-                                Journal.Durable.State.Settings!,
-                                centre,
-                                before,
-                                document,
-                                mediaType,
-                                now
-                            )
-                        ),
-                    isPushed: true
-                )
-            );
+            await _readings.Do(() => ReadAndImport(Parse, isPushed: true));
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
             NotTakenIn(e, Id);
+        }
+
+        Task<SourceReading> Parse(PollRecord before, string centre, DateTimeOffset now)
+        {
+            var settings = Journal.Durable.State.Settings!;
+            return Task.FromResult(SourceReader.Delivered(Id, settings, centre, before, document, mediaType, now));
         }
     }
 
@@ -258,7 +224,7 @@ internal sealed partial class SourceGrain(
         if (_polling.IsCompleted)
         {
             _polling = _readings.Do(() =>
-                ReadIt(
+                ReadAndImport(
                     (before, centre, now) =>
                         reader.Read(Id, Journal.Durable.State.Settings!, centre, before, now, CancellationToken.None),
                     isPushed: false
@@ -272,7 +238,10 @@ internal sealed partial class SourceGrain(
     /// <summary>
     /// Polls and imports. The record is written after the import: after a crash in between, the items are imported again, which changes nothing.
     /// </summary>
-    private async Task<bool> ReadIt(Func<PollRecord, string, DateTimeOffset, Task<SourceReading>> read, bool isPushed)
+    private async Task<bool> ReadAndImport(
+        Func<PollRecord, string, DateTimeOffset, Task<SourceReading>> read,
+        bool isPushed
+    )
     {
         var state = Journal.Durable.State;
         var version = Journal.Durable.Version;
@@ -286,25 +255,22 @@ internal sealed partial class SourceGrain(
 
         var intake = GrainFactory.Intake(state.Centre);
         var outcomes = ImmutableArray.CreateBuilder<(IncomingItem Item, TakenAs As)>(reading.Items.Length);
-        foreach (
-            var item in await pictures.Add(state.Centre, new(state.Settings!.Address), reading.Items, reading.Pictures)
-        )
+        var items = await pictures.Add(state.Centre, new(state.Settings!.Address), reading.Items, reading.Pictures);
+        foreach (var item in items)
         {
-            outcomes.Add(
-                (item, await intake.Take(item with { SourceMoved = reading.Record.Moved }, CancellationToken.None))
-            );
+            var takenAs = await intake.Take(item with { SourceMoved = reading.Record.Moved }, CancellationToken.None);
+            outcomes.Add((item, takenAs));
         }
 
         await intake.LookForTwins(CancellationToken.None);
         var taken = outcomes.Count(it => it.As == TakenAs.New);
         var revised = outcomes.Count(it => it.As == TakenAs.Revision);
-        var after = reading.Items.IsEmpty
-            ? reading.Record
-            : reading.Record.With(outcomes) with
-            {
-                ItemsSeen = before.ItemsSeen + taken,
-                ItemsNew = taken,
-            };
+        var after = reading.Record;
+        if (!reading.Items.IsEmpty)
+        {
+            after = after.With(outcomes) with { ItemsSeen = before.ItemsSeen + taken, ItemsNew = taken };
+        }
+
         FailurePoint.Reach("before-poll-recorded");
         if (await Record(after, reading, isPushed, taken + revised, version))
         {
@@ -342,11 +308,9 @@ internal sealed partial class SourceGrain(
         var outcome = await Record(command, it => it.Judge(attempt), AppendExtras.Silent, CancellationToken.None);
         if (!outcome.Succeeded && attempt.MovedTo is not null)
         {
+            var retry = command with { Id = $"{command.Id}:here" };
             await Record(
-                command with
-                {
-                    Id = $"{command.Id}:here",
-                },
+                retry,
                 it => it.Judge(attempt with { MovedTo = null }),
                 AppendExtras.Silent,
                 CancellationToken.None
@@ -378,15 +342,8 @@ internal sealed partial class SourceGrain(
         CancellationToken cancellation
     )
     {
-        var outcome = await Record(
-            command,
-            decide,
-            AppendExtras.None with
-            {
-                Personal = poll is null ? [] : [poll],
-            },
-            cancellation
-        );
+        var extras = AppendExtras.None with { Personal = poll is null ? [] : [poll] };
+        var outcome = await Record(command, decide, extras, cancellation);
         return outcome.Select(it => it.State.View(Id, it.Version));
     }
 

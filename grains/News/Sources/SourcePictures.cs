@@ -22,10 +22,10 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
     private const int Largest = 15 * 1024 * 1024;
 
     /// <summary>In pixels. Narrower pictures are icons or logos.</summary>
-    private const int Narrowest = 300;
+    private const int MinWidth = 300;
 
     /// <summary>The number of pictures to try for each item, because it may begin with icons.</summary>
-    private const int MostTried = 3;
+    private const int MaxCandidates = 3;
 
     /// <summary>The time limit for all pictures of a poll. News without a picture is better than late news.</summary>
     private static readonly TimeSpan timeout = TimeSpan.FromSeconds(20);
@@ -46,21 +46,19 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
             return items;
         }
 
-        using CancellationTokenSource late = new(timeout);
-        return
-        [
-            .. await Task.WhenAll(
-                items.Select(async item =>
-                    addresses.TryGetValue(item.Keys[0], out var its)
-                    && await Copied(centre, source, item.Keys[0], its, late.Token) is { } picture
-                        ? item with
-                        {
-                            Picture = picture,
-                        }
-                        : item
-                )
-            ),
-        ];
+        using CancellationTokenSource deadline = new(timeout);
+        return [.. await Task.WhenAll(items.Select(WithPicture))];
+
+        async Task<IncomingItem> WithPicture(IncomingItem item)
+        {
+            if (!addresses.TryGetValue(item.Keys[0], out var candidates))
+            {
+                return item;
+            }
+
+            var picture = await Copied(centre, source, item.Keys[0], candidates, deadline.Token);
+            return picture is null ? item : item with { Picture = picture };
+        }
     }
 
     private async Task<PictureId?> Copied(
@@ -68,38 +66,33 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
         Uri source,
         string key,
         ImmutableArray<string> addresses,
-        CancellationToken late
+        CancellationToken deadline
     )
     {
         // The id is derived from the item, so polling again after a crash creates no second copy.
         PictureId id = new($"pic-{Digest.Of($"{centre}\n{key}", 24)}");
         try
         {
-            if ((await grains.Picture(id).Get(late)).Succeeded)
+            if ((await grains.Picture(id).Get(deadline)).Succeeded)
             {
                 return id;
             }
 
-            // only sources on this machine, as in tests, may have pictures on it
-            foreach (
-                var address in addresses
-                    .Select(it => new Uri(it))
-                    .Where(it => it.IsLoopback || !source.IsLoopback)
-                    .Take(MostTried)
-            )
+            // A source on this machine, as in tests, gets no pictures from elsewhere.
+            var candidates = addresses.Select(it => new Uri(it)).Where(it => it.IsLoopback || !source.IsLoopback);
+            foreach (var address in candidates.Take(MaxCandidates))
             {
-                if (await Files(address, late) is [.., { Width: >= Narrowest }] files)
+                if (await Files(address, deadline) is [.., { Width: >= MinWidth }] files)
                 {
                     Command command = new(Caller.System, $"source:picture:{id}", "");
-                    return (
-                        await grains.Picture(id).Store(command, centre, new(""), files, CancellationToken.None)
-                    ).Succeeded
-                        ? id
-                        : null;
+                    var stored = await grains
+                        .Picture(id)
+                        .Store(command, centre, new(""), files, CancellationToken.None);
+                    return stored.Succeeded ? id : null;
                 }
             }
         }
-        catch (OperationCanceledException) when (late.IsCancellationRequested)
+        catch (OperationCanceledException) when (deadline.IsCancellationRequested)
         {
             // The item is imported without a picture.
         }
@@ -107,15 +100,13 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
         return null;
     }
 
-    private async Task<ImmutableArray<PictureFile>> Files(Uri address, CancellationToken late) =>
-        await fetcher.Fetch(
-            new(address, ETag: null, LastModified: null, "image/jpeg, image/png, image/webp, image/gif")
-            {
-                Largest = Largest,
-            },
-            late
-        )
-            is FetchResult.Content content
-            ? await encode!(content.Body.ToArray(), late)
-            : [];
+    private async Task<ImmutableArray<PictureFile>> Files(Uri address, CancellationToken deadline)
+    {
+        const string Accept = "image/jpeg, image/png, image/webp, image/gif";
+        var fetched = await fetcher.Fetch(
+            new(address, ETag: null, LastModified: null, Accept) { Largest = Largest },
+            deadline
+        );
+        return fetched is FetchResult.Content content ? await encode!(content.Body.ToArray(), deadline) : [];
+    }
 }

@@ -7,6 +7,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Sources;
 
+/// <summary>Lists a centre's sources.</summary>
 [GrainType("source-queries"), StatelessWorker, Reentrant]
 internal sealed class SourceQueries(IReadModel readModel) : Grain, ISourceQueries
 {
@@ -16,12 +17,17 @@ internal sealed class SourceQueries(IReadModel readModel) : Grain, ISourceQuerie
         string? after,
         int limit,
         CancellationToken cancellation
-    ) =>
-        !by.MayReadFor(centre)
-            ? SourceRefusals.ListOfOthers
-            : await readModel.Query(
-                $"SELECT id, version, data FROM source_row WHERE centre = {centre.Value} AND id > {after ?? ""} ORDER BY id LIMIT {(long)limit}",
-                row => JournalJson.Read<Source>(row.Text("data")).View(new(row.Text("id")), row.Long("version")),
-                cancellation
-            );
+    )
+    {
+        if (!by.MayReadFor(centre))
+        {
+            return SourceRefusals.ListOfOthers;
+        }
+
+        return await readModel.Query(
+            $"SELECT id, version, data FROM source_row WHERE centre = {centre.Value} AND id > {after ?? ""} ORDER BY id LIMIT {(long)limit}",
+            row => JournalJson.Read<Source>(row.Text("data")).View(new(row.Text("id")), row.Long("version")),
+            cancellation
+        );
+    }
 }

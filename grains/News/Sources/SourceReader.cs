@@ -180,41 +180,23 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         var clean = FeedCleaner.Clean(document, centre, settings.Language);
         var items = DocumentItems.Of(id, settings, clean.Items, before, isWhole, now);
         var flaws = document.Flaws.Select(it => new SourceFlaw(it.Code, it.Detail));
-        return Succeeded(
-            id,
-            after with
-            {
-                Format = FormatName(document),
-                Rhythm = document.Rhythm,
-                Flaws =
-                [
-                    .. flaws
-                        .Concat(
-                            clean.DatesShared
-                                ?
-                                [
-                                    new(
-                                        FlawCodes.DateShared,
-                                        "Several items have one date, which is when a program wrote them; they have none."
-                                    ),
-                                ]
-                                : []
-                        )
-                        .Take(MostListed),
-                ],
-                Dropped =
-                [
-                    .. clean
-                        .Dropped.Concat(items.Repeated)
-                        .Select(it => new DroppedItem(it.Link, it.Code))
-                        .Take(MostListed),
-                ],
-                Items = items.Known,
-            },
-            content,
-            now,
-            [.. clean.Items.Select(it => it.Published).OfType<DateTimeOffset>()]
-        ) with
+        if (clean.DatesShared)
+        {
+            const string Detail = "Several items have one date, which is when a program wrote them; they have none.";
+            flaws = flaws.Append(new(FlawCodes.DateShared, Detail));
+        }
+
+        var dropped = clean.Dropped.Concat(items.Repeated).Select(it => new DroppedItem(it.Link, it.Code));
+        var record = after with
+        {
+            Format = FormatName(document),
+            Rhythm = document.Rhythm,
+            Flaws = [.. flaws.Take(MostListed)],
+            Dropped = [.. dropped.Take(MostListed)],
+            Items = items.Known,
+        };
+        var dates = clean.Items.Select(it => it.Published).OfType<DateTimeOffset>();
+        return Succeeded(id, record, content, now, [.. dates]) with
         {
             Offer = Offer(content, document),
             Items = items.Changed,

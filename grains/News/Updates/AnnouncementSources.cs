@@ -29,9 +29,9 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
         """;
 
     /// <summary>The source whose command caused an event; null for any other event.</summary>
-    public static Announced? Of(AppliedEvent<Update, UpdateEvent> happened)
+    public static Announced? Of(AppliedEvent<Update, UpdateEvent> applied)
     {
-        var source = AnnouncementLog.SourceOf(happened.ServerCommand);
+        var source = AnnouncementLog.SourceOf(applied.ServerCommand);
         if (ActivityId.TryFrom(source, out var activity))
         {
             return new(activity, Consultation: null);

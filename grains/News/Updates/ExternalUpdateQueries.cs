@@ -7,6 +7,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Updates;
 
+/// <summary>Lists mirrored updates.</summary>
 [GrainType("external-update-queries"), StatelessWorker, Reentrant]
 internal sealed class ExternalUpdateQueries(IReadModel readModel) : Grain, IExternalUpdateQueries
 {

@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
-using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
@@ -19,17 +16,12 @@ internal sealed record RevisionDecision(Update Before, MergedContent Content, Up
     /// <summary>The files to erase; null to keep earlier ones.</summary>
     public ReplacedFiles? Replaced { get; init; }
 
-    /// <summary>The centres that the change involves, and that have closed down.</summary>
-    public ImmutableArray<OrganisationId> Closed { get; init; } = [];
-
-    public AltTextChange AltTexts { get; init; } = new();
-
     /// <summary>Refuses with <see cref="UpdateRefusals.WrittenMeanwhile"/> if the change must be prepared again.</summary>
-    public Decision<UpdateEvent> Decide(Update update, UpdateViewer who, DateTimeOffset now)
+    public Decision<UpdateEvent> Decide(Update update, UpdateViewer viewer, DateTimeOffset now)
     {
         if (Post is null)
         {
-            return Revise(update, who, now);
+            return Revise(update, viewer, now);
         }
 
         // The change was worked out from the earlier state, and staff may have taken the update over since.
@@ -39,11 +31,11 @@ internal sealed record RevisionDecision(Update Before, MergedContent Content, Up
         }
 
         return update
-            .FollowPost(who, Post.Takeover, it => Revise(it, who, now), now)
-            .UnlessClosed(Closed, update.Joining);
+            .FollowPost(viewer, Post.Takeover, it => Revise(it, viewer, now), now)
+            .UnlessClosed(Context.ClosedCentres, update.Joining);
     }
 
-    private Decision<UpdateEvent> Revise(Update update, UpdateViewer who, DateTimeOffset now)
+    private Decision<UpdateEvent> Revise(Update update, UpdateViewer viewer, DateTimeOffset now)
     {
         var mayMissFiles = Replaced is not null && update.Writings != Replaced.Writings;
         if (mayMissFiles || Content.ConflictsWith(update.Said))
@@ -51,15 +43,17 @@ internal sealed record RevisionDecision(Update Before, MergedContent Content, Up
             return UpdateRefusals.WrittenMeanwhile;
         }
 
+        // Closed centres are checked last and for all events together, so that the refusal names each of them.
+        var publishing = Context with { ClosedCentres = [] };
         var change = Content.Change;
         var decision = update
-            .Revise(who, change, Content.ApplyTo(update.Said), Content.After, Context, now, Replaced?.Attachments)
+            .Revise(viewer, change, Content.ApplyTo(update.Said), Content.After, Context, now, Replaced?.Attachments)
             .Unless(change.Conflicting is null ? null : UpdateRefusals.PicturesAmbiguous)
             .Unless(UpdateContentFields.All.Check(Content.After, Content.Before))
-            .Then(events => update.With(events).AskAgain(who, change.AskAgain))
-            .Then(events => update.With(events).Advance(who, change.Then, Context, now))
-            .UnlessClosed(Closed, update.Joining);
-        return AltTexts.AddTo(decision, now);
+            .Then(events => update.With(events).AskAgain(viewer, change.AskAgain))
+            .Then(events => update.With(events).Advance(viewer, change.Then, publishing, now))
+            .UnlessClosed(Context.ClosedCentres, update.Joining);
+        return Context.AltTexts.AddTo(decision, now);
     }
 }
 

@@ -6,9 +6,10 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Updates;
 
-/// <summary>
+/// <summary>Lists and searches a centre's updates for its staff.</summary>
+/// <remarks>
 /// The index for search has published updates only, so this compares the terms of the texts themselves. A centre has some hundred updates, not thousands.
-/// </summary>
+/// </remarks>
 [GrainType("staff-update-queries"), StatelessWorker, Reentrant]
 internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUpdateQueries
 {

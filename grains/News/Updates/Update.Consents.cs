@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
@@ -40,38 +41,60 @@ internal sealed partial record Update
 
     /// <summary>The centres that have something to read: the owner about answers, co-publishers about corrections.</summary>
     [JsonIgnore]
-    public ImmutableArray<OrganisationId> Unread =>
-        State is not (UpdateState.Inviting or UpdateState.Published)
-            ? []
-            :
-            [
-                .. Answered.IsEmpty ? [] : new[] { Owner },
-                .. Unconfirmed.Where(it => !it.IsRead && Accepted.Contains(it.Centre)).Select(it => it.Centre),
-            ];
-
-    /// <param name="centre">The invited centre.</param>
-    /// <param name="read">The number of the text that it answers to; null for the current one.</param>
-    /// <param name="comment">The hash of its words for the owner; null for none.</param>
-    public Decision<UpdateEvent> Answer(
-        UpdateViewer who,
-        OrganisationId centre,
-        ConsentAnswer answer,
-        int? read = null,
-        string? comment = null
-    )
+    public ImmutableArray<OrganisationId> Unread
     {
-        if ((Hidden(who) ?? ForCentre(who, centre)) is { } refusal)
+        get
+        {
+            if (State is not (UpdateState.Inviting or UpdateState.Published))
+            {
+                return [];
+            }
+
+            var corrections = Unconfirmed.Where(it => !it.IsRead && Accepted.Contains(it.Centre));
+            var coPublishers = corrections.Select(it => it.Centre);
+            return Answered.IsEmpty ? [.. coPublishers] : [Owner, .. coPublishers];
+        }
+    }
+
+    /// <summary>Accepts or declines an invitation, or withdraws a consent.</summary>
+    public Decision<UpdateEvent> Answer(UpdateViewer viewer, InvitationAnswer answer, ConsentContext context)
+    {
+        var centre = answer.Centre;
+        var read = context.ReadWriting;
+        var before = Others.FirstOrDefault(it => it.Id == centre);
+        var refusal = Hidden(viewer)
+            ?? CheckEditorOf(viewer, centre)
+            ?? CheckAnswer(answer, before, read)
+            ?? InvitationAnswerFields.Comment.Check(answer.Comment);
+        if (refusal is not null)
         {
             return refusal;
         }
 
-        var before = Others.FirstOrDefault(it => it.Id == centre);
-
-        // A mirrored post can return, and must not bring back the name of a centre that has said no meanwhile.
-        var leavesBeforeReturn = IsWithdrawnAtSource && answer != ConsentAnswer.Accept;
-        return (before?.Consent, answer) switch
+        var isRepeated = (before!.Consent, answer.Answer) switch
         {
-            _ when centre == Owner => UpdateRefusals.OwnerStands,
+            // Accepting again confirms a correction.
+            (ConsentState.Accepted, ConsentAnswer.Accept) => !HasUnconfirmedText(centre, read ?? Writings),
+            (ConsentState.Declined, ConsentAnswer.Decline) => true,
+            (ConsentState.Withdrawn, ConsentAnswer.Withdraw) => true,
+            _ => false,
+        };
+        if (isRepeated && context.CommentHash is null)
+        {
+            return Decision.AlreadySo;
+        }
+
+        Decision<UpdateEvent> decision = ConsentOf(viewer, answer, before, context);
+        return decision.UnlessClosed(context.ClosedCentres, Joining);
+    }
+
+    private Refusal? CheckAnswer(InvitationAnswer answer, CentreConsent? before, int? read)
+    {
+        // A mirrored post can return, and must not bring back the name of a centre that has said no meanwhile.
+        var leavesBeforeReturn = IsWithdrawnAtSource && answer.Answer != ConsentAnswer.Accept;
+        return (before?.Consent, answer.Answer) switch
+        {
+            _ when answer.Centre == Owner => UpdateRefusals.OwnerStands,
             (null, _) => UpdateRefusals.NotInvited,
             _ when State == UpdateState.Withdrawn && !leavesBeforeReturn => UpdateRefusals.IsWithdrawn,
             _ when State == UpdateState.Merged => UpdateRefusals.IsMerged,
@@ -79,36 +102,37 @@ internal sealed partial record Update
             (ConsentState.Accepted, ConsentAnswer.Decline) => UpdateRefusals.HasAccepted,
             (ConsentState.Invited or ConsentState.Declined, ConsentAnswer.Withdraw) when !before!.IsAskedAgain =>
                 UpdateRefusals.HasNotAccepted,
-            (ConsentState.Accepted, ConsentAnswer.Accept)
-                when Unconfirmed.Any(it => it.Centre == centre && it.Writing < (read ?? Writings)) => Given(),
-
-
-            (ConsentState.Accepted, ConsentAnswer.Accept)
-            or
-            (ConsentState.Declined, ConsentAnswer.Decline)
-            or (ConsentState.Withdrawn, ConsentAnswer.Withdraw) when comment is null => Decision.AlreadySo,
-            _ => Given(),
+            _ => null,
         };
+    }
 
-        ConsentGiven Given()
+    private bool HasUnconfirmedText(OrganisationId centre, int read) =>
+        Unconfirmed.Any(it => it.Centre == centre && it.Writing < read);
+
+    private ConsentGiven ConsentOf(
+        UpdateViewer viewer,
+        InvitationAnswer answer,
+        CentreConsent before,
+        ConsentContext context
+    )
+    {
+        var consent = answer.Answer switch
         {
-            var consent = answer switch
-            {
-                ConsentAnswer.Accept => ConsentState.Accepted,
-                ConsentAnswer.Decline => ConsentState.Declined,
-                _ => ConsentState.Withdrawn,
-            };
+            ConsentAnswer.Accept => ConsentState.Accepted,
+            ConsentAnswer.Decline => ConsentState.Declined,
+            _ => ConsentState.Withdrawn,
+        };
+        var acceptsEarlierText = consent == ConsentState.Accepted && context.ReadWriting < LastChange;
 
-            // An operator answers for the centres of an activity, who agreed to organise it. That is no news.
-            var isNews = !who.By.IsOperator && (consent != before!.Consent || comment is not null);
-            return new(
-                centre,
-                consent,
-                consent == ConsentState.Accepted && read < LastChange ? read : null,
-                comment,
-                isNews ? true : null
-            );
-        }
+        // An operator answers for the centres of an activity, who agreed to organise it. The owner need not be told.
+        var isNews = !viewer.By.IsOperator && (consent != before.Consent || context.CommentHash is not null);
+        return new(
+            answer.Centre,
+            consent,
+            Writing: acceptsEarlierText ? context.ReadWriting : null,
+            context.CommentHash,
+            IsNews: isNews ? true : null
+        );
     }
 
     /// <summary>The centres that begin or join something with an event. One that has accepted can confirm a correction.</summary>
@@ -126,22 +150,22 @@ internal sealed partial record Update
         };
 
     /// <summary>Invites those who said no once more. A no holds for as long as the text is the same.</summary>
-    public Decision<UpdateEvent> AskAgain(UpdateViewer who, ImmutableArray<OrganisationId> organisations)
+    public Decision<UpdateEvent> AskAgain(UpdateViewer viewer, ImmutableArray<OrganisationId> organisations)
     {
         ImmutableArray<OrganisationId> asked = [.. organisations.Except(Others.Parties)];
         var members = asked.RemoveRange(Others.Where(it => !it.IsMember).Select(it => it.Id));
-        return ForOwner(who) switch
+        return CheckEditorOfOwner(viewer) switch
         {
             { } refusal => refusal,
             _ when asked.IsEmpty => Decision.AlreadySo,
-            _ when IsPublicSoon && !who.By.MayPublishUpdates() => UpdateRefusals.PublishOutOfScope,
+            _ when IsPublicSoon && !viewer.By.MayPublishUpdates() => UpdateRefusals.PublishOutOfScope,
             _ when asked.Except(DeclinedEarlierText).Any() => UpdateRefusals.CannotAskAgain,
             _ => Invitations(asked.RemoveRange(members), members).ToImmutableArray(),
         };
     }
 
-    public Decision<UpdateEvent> TakeBack(UpdateViewer who, OrganisationId centre) =>
-        (ForOwner(who), State, Others.Of(centre)) switch
+    public Decision<UpdateEvent> TakeBack(UpdateViewer viewer, OrganisationId centre) =>
+        (CheckEditorOfOwner(viewer), State, Others.Of(centre)) switch
         {
             ({ } refusal, _, _) => refusal,
             (_, UpdateState.Withdrawn, _) => UpdateRefusals.IsWithdrawn,
@@ -150,22 +174,28 @@ internal sealed partial record Update
             _ => UpdateRefusals.HasAnswered,
         };
 
-    public Decision<UpdateEvent> Read(UpdateViewer who, OrganisationId centre) =>
-        (Hidden(who) ?? ForCentre(who, centre)) is { } refusal ? refusal
-        : Unread.Contains(centre) || (centre == Owner && HasUnreadRemoval) ? new AnswersRead(centre)
-        : Decision.AlreadySo;
+    public Decision<UpdateEvent> Read(UpdateViewer viewer, OrganisationId centre)
+    {
+        if ((Hidden(viewer) ?? CheckEditorOf(viewer, centre)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var hasUnread = Unread.Contains(centre) || (centre == Owner && HasUnreadRemoval);
+        return hasUnread ? new AnswersRead(centre) : Decision.AlreadySo;
+    }
 
     /// <param name="centre">The centre that wrote them; null for all.</param>
     /// <param name="hashes">The hashes of all that it ever wrote, without those that are erased already.</param>
     public Decision<UpdateEvent> RedactComments(
-        UpdateViewer who,
+        UpdateViewer viewer,
         OrganisationId? centre,
         ImmutableArray<string> hashes,
         DateTimeOffset now
     )
     {
-        var erasesOwnComments = centre is { } author && who.By.MayEditFor(author);
-        var refusal = erasesOwnComments ? Hidden(who) : ForOwner(who);
+        var erasesOwnComments = centre is { } author && viewer.By.MayEditFor(author);
+        var refusal = erasesOwnComments ? Hidden(viewer) : CheckEditorOfOwner(viewer);
         if (refusal is not null)
         {
             return refusal;
@@ -180,53 +210,51 @@ internal sealed partial record Update
         return hashes.IsEmpty ? Decision.AlreadySo : TextsRedacted.Comments(hashes, now);
     }
 
-    private static Refusal? ForCentre(UpdateViewer who, OrganisationId centre) =>
-        who.By.Organisation != centre && !who.By.IsOperator ? UpdateRefusals.NotYourCentre
-        : !who.By.MayEditFor(centre) ? CommonRefusals.NotAnEditor
-        : null;
+    private static Refusal? CheckEditorOf(UpdateViewer viewer, OrganisationId centre)
+    {
+        if (viewer.By.Organisation != centre && !viewer.By.IsOperator)
+        {
+            return UpdateRefusals.NotYourCentre;
+        }
+
+        return viewer.By.MayEditFor(centre) ? null : CommonRefusals.NotAnEditor;
+    }
 
     /// <summary>The update with other content, and what that means for those who accepted the previous one.</summary>
-    private Update Saying(ContentHashes said, UpdateChangeKind? kind)
+    private Update WithContent(ContentHashes hashes, UpdateChangeKind? kind)
     {
-        var now = this with { Said = said, Writings = Writings + 1, HadFiles = HadFiles || !said.AllFiles.IsEmpty };
-        if (kind == UpdateChangeKind.Automatic || said.SaysTheSame(Said))
+        var written = this with
         {
-            return now;
+            Said = hashes,
+            Writings = Writings + 1,
+            HadFiles = HadFiles || !hashes.AllFiles.IsEmpty,
+        };
+        if (kind == UpdateChangeKind.Automatic || hashes.SaysTheSame(Said))
+        {
+            return written;
         }
 
         var isNew = kind == UpdateChangeKind.NewContent;
-        return now with
+        var consenting = Others.Where(it => it.Consent == ConsentState.Accepted || it.IsAskedAgain);
+        return written with
         {
-            LastChange = now.Writings,
+            LastChange = written.Writings,
             DeclinedEarlierText = [.. Others.Select(it => it.Id).Except(Others.Parties)],
-            LastNewContent = isNew ? now.Writings : LastNewContent,
-            Unconfirmed =
-            [
-                .. from it in Others
-                where it.Consent == ConsentState.Accepted || it.IsAskedAgain
-                let accepted = Unconfirmed.FirstOrDefault(other => other.Centre == it.Id)
-                    ?? new(it.Id, Revision) { Writing = Writings }
-                select accepted with
-                {
-                    IsRead = false,
-                },
-            ],
-            Others = !isNew
-                ? Others
-                :
-                [
-                    .. Others.Select(consent =>
-                        consent.Consent == ConsentState.Accepted
-                            ? consent with
-                            {
-                                Consent = ConsentState.Invited,
-                                IsAskedAgain = true,
-                            }
-                            : consent
-                    ),
-                ],
+            LastNewContent = isNew ? written.Writings : LastNewContent,
+            Unconfirmed = [.. consenting.Select(it => LastAcceptedBy(it.Id) with { IsRead = false })],
+            Others = isNew ? [.. Others.Select(AskedAgain)] : Others,
         };
     }
+
+    private OutdatedConsent LastAcceptedBy(OrganisationId centre) =>
+        Unconfirmed.FirstOrDefault(it => it.Centre == centre) ?? new(centre, Revision) { Writing = Writings };
+
+    private static CentreConsent AskedAgain(CentreConsent centre) =>
+        centre.Consent switch
+        {
+            ConsentState.Accepted => centre with { Consent = ConsentState.Invited, IsAskedAgain = true },
+            _ => centre,
+        };
 
     private Update With(ConsentGiven given) =>
         this with
@@ -261,18 +289,14 @@ internal sealed partial record Update
         };
     }
 
-    private Update With(AnswersRead read) =>
-        read.Centre == Owner
-            ? this with
-            {
-                Answered = [],
-                HasUnreadRemoval = false,
-            }
-            : this with
-            {
-                Unconfirmed =
-                [
-                    .. Unconfirmed.Select(other => other.Centre == read.Centre ? other with { IsRead = true } : other),
-                ],
-            };
+    private Update With(AnswersRead read)
+    {
+        if (read.Centre == Owner)
+        {
+            return this with { Answered = [], HasUnreadRemoval = false };
+        }
+
+        var unconfirmed = Unconfirmed.Select(it => it.Centre == read.Centre ? it with { IsRead = true } : it);
+        return this with { Unconfirmed = [.. unconfirmed] };
+    }
 }

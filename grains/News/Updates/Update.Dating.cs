@@ -15,14 +15,24 @@ internal sealed partial record Update
     public DateTimeOffset? Entered { get; init; }
 
     private static UpdatePublished PublicationOf(
-        ContentHashes said,
+        ContentHashes hashes,
         DateTimeOffset? firstPublished,
         DateTimeOffset now
-    ) => said.OriginalDate is { } original && original < now ? new(original, At: now) : new(firstPublished ?? now);
+    ) => hashes.OriginalDate is { } original && original < now ? new(original, At: now) : new(firstPublished ?? now);
 
-    private Refusal? CheckOriginalDate(ContentHashes said, DateTimeOffset now) =>
-        said.OriginalDate == Said.OriginalDate ? null
-        : Published is not null ? UpdateRefusals.OriginalDateFixed
-        : said.OriginalDate < earliestDate || said.OriginalDate > now + clockSkew ? UpdateRefusals.OriginalDateInvalid
-        : null;
+    private Refusal? CheckOriginalDate(ContentHashes hashes, DateTimeOffset now)
+    {
+        if (hashes.OriginalDate == Said.OriginalDate)
+        {
+            return null;
+        }
+
+        if (Published is not null)
+        {
+            return UpdateRefusals.OriginalDateFixed;
+        }
+
+        var isOutOfRange = hashes.OriginalDate < earliestDate || hashes.OriginalDate > now + clockSkew;
+        return isOutOfRange ? UpdateRefusals.OriginalDateInvalid : null;
+    }
 }

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Files;
+using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
 
@@ -11,12 +13,82 @@ internal sealed partial record Update
     /// <summary>The hashes of erased texts that no reader ever saw.</summary>
     public ImmutableArray<string> ErasedDrafts { get; init; } = [];
 
+    /// <summary>Erases the texts of a revision.</summary>
+    public Decision<UpdateEvent> Redact(
+        UpdateViewer viewer,
+        RedactionRequest redaction,
+        RedactionContext context,
+        string reasonHash,
+        DateTimeOffset now
+    )
+    {
+        var refusal = CheckEditorOfOwner(viewer) ?? CheckRedaction(redaction, context);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var texts = context.Texts.RemoveAll(it => IsRedacted(it.Hash));
+        var stillCurrent = Said.Texts.Where(it => texts.Any(text => text.Hash == it.Hash)).ToArray();
+        if (redaction.Revision != Revision && stillCurrent.Length > 0)
+        {
+            return UpdateRefusals.TextStillStands(string.Join(", ", stillCurrent.Select(it => it.Language)));
+        }
+
+        // A concurrent edit can add a text that must be redacted, too.
+        if (Writings != context.Writings)
+        {
+            return UpdateRefusals.WrittenMeanwhile;
+        }
+
+        if (texts.IsEmpty)
+        {
+            return Decision.AlreadySo;
+        }
+
+        return new TextsRedacted(
+            redaction.Revision,
+            Languages: [.. texts.Select(it => it.Language).Distinct()],
+            Hashes: [.. texts.Select(it => it.Hash).Distinct(), .. context.Origins, .. context.Attached],
+            reasonHash,
+            now,
+            Pictures: context.Pictures.IsEmpty ? null : context.Pictures,
+            Files: context.Files.IsEmpty ? null : context.Files
+        );
+    }
+
+    private Refusal? CheckRedaction(RedactionRequest redaction, RedactionContext context)
+    {
+        if (string.IsNullOrWhiteSpace(redaction.Reason))
+        {
+            return UpdateRefusals.NoReason;
+        }
+
+        if (redaction.Revision < 1 || redaction.Revision > Revision)
+        {
+            return UpdateRefusals.NoRevision;
+        }
+
+        return context.Texts.IsEmpty
+            ? UpdateRefusals.NoSuchText
+            : CommandTextFields.RedactionReason.Check(redaction.Reason);
+    }
+
     /// <summary>Refuses a caller who may not erase, and a revision that does not exist.</summary>
-    public Decision<UpdateEvent> CheckErasure(UpdateViewer who, int? revision) =>
-        ForOwner(who) is { } refusal ? refusal
-        : Published is not null && !who.By.MayPublishUpdates() ? UpdateRefusals.PublishOutOfScope
-        : revision < 1 || revision > Revision ? UpdateRefusals.NoRevision
-        : Decision.AlreadySo;
+    public Decision<UpdateEvent> CheckErasure(UpdateViewer viewer, int? revision)
+    {
+        if (CheckEditorOfOwner(viewer) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (Published is not null && !viewer.By.MayPublishUpdates())
+        {
+            return UpdateRefusals.PublishOutOfScope;
+        }
+
+        return revision < 1 || revision > Revision ? UpdateRefusals.NoRevision : Decision.AlreadySo;
+    }
 
     /// <summary>The event that follows the deletion of a picture; null if no gallery has anything of it left.</summary>
     /// <param name="writings">Every content that the update has had.</param>

@@ -11,7 +11,7 @@ internal sealed partial record Update
     /// redacted or edited by staff are not changed. If two sources have the same item with different texts, only the one that the update came from counts,
     /// until that is no longer polled.
     /// </summary>
-    public Decision<UpdateEvent> Import(ImportedNews news, ImportedFrom from, ContentHashes said, DateTimeOffset now)
+    public Decision<UpdateEvent> Import(ImportedNews news, ImportedFrom from, ContentHashes hashes, DateTimeOffset now)
     {
         var published = news.Published ?? now;
         var isOtherSource = from.Source != Imported?.Source;
@@ -19,11 +19,18 @@ internal sealed partial record Update
         // A URL is often made from the title, so it can have the name that the correction removes.
         var hasNewLink = from.LinkHash is not null && from.LinkHash != Imported?.LinkHash;
         var newOrigin = isOtherSource || hasNewLink ? from : null;
+        var revised = Said with { Texts = hashes.Texts };
         return State switch
         {
-            UpdateState.Unknown when news.IsHeld => new UpdateDrafted(news.Owner, said, published, now, Imported: from),
+            UpdateState.Unknown when news.IsHeld => new UpdateDrafted(
+                news.Owner,
+                hashes,
+                published,
+                now,
+                Imported: from
+            ),
             UpdateState.Unknown => ImmutableArray.Create<UpdateEvent>(
-                new UpdateDrafted(news.Owner, said, published, now, Imported: from),
+                new UpdateDrafted(news.Owner, hashes, published, now, Imported: from),
                 new UpdatePublished(published)
             ),
             UpdateState.Withdrawn or UpdateState.Merged or UpdateState.Deleted => Decision.AlreadySo,
@@ -39,24 +46,15 @@ internal sealed partial record Update
             _ when from.Said == Imported.Said
                     || !Said.Texts.SequenceEqual([Imported.Said])
                     || IsRedacted(from.Said.Hash) => Decision.AlreadySo,
-            UpdateState.Published => new UpdateRevised(
-                Revision + 1,
-                Said with
-                {
-                    Texts = said.Texts,
-                },
-                now,
-                AtSource: true,
-                newOrigin
-            ),
-            _ => new UpdateEdited(Said with { Texts = said.Texts }, AtSource: true, newOrigin),
+            UpdateState.Published => new UpdateRevised(Revision + 1, revised, now, AtSource: true, newOrigin),
+            _ => new UpdateEdited(revised, AtSource: true, newOrigin),
         };
     }
 
     /// <param name="into">The update to merge into.</param>
     /// <param name="isOfTheCentre">True if that one is published, and this one's owner publishes or co-publishes it.</param>
-    public Decision<UpdateEvent> Merge(UpdateViewer who, UpdateId into, bool isOfTheCentre, DateTimeOffset now) =>
-        (ForOwner(who), State) switch
+    public Decision<UpdateEvent> Merge(UpdateViewer viewer, UpdateId into, bool isOfTheCentre, DateTimeOffset now) =>
+        (CheckEditorOfOwner(viewer), State) switch
         {
             ({ } refusal, _) => refusal,
             (_, UpdateState.Merged) => MergedInto == into ? Decision.AlreadySo : UpdateRefusals.IsMerged,
@@ -85,6 +83,6 @@ internal sealed partial record Update
             FormerOrigins = AndFormerOrigins(Imported?.LinkHash).RemoveAll(it => it == origin?.LinkHash),
         };
 
-    private ImportedFrom? SaidAtSource(bool isIt, ContentHashes said) =>
-        isIt && Imported is not null ? Imported with { Said = said.Texts[0] } : Imported;
+    private ImportedFrom? OriginAfterEdit(bool isAtSource, ContentHashes hashes) =>
+        isAtSource && Imported is not null ? Imported with { Said = hashes.Texts[0] } : Imported;
 }

@@ -39,10 +39,25 @@ internal sealed partial record Update
     public int OldestRevisionFor(Caller by) => HasPrivateHistory && !Concerns(by) ? Revision : 1;
 
     /// <summary>The refusal does not depend on any update, so that others cannot try out an owner's ids.</summary>
-    public static Refusal? CheckMirroring(Caller by, OrganisationId owner) =>
-        by.MayEditFor(owner) ? null
-        : by.Organisation == owner ? CommonRefusals.NotAnEditor
-        : UpdateRefusals.NotFound;
+    public static Refusal? CheckMirroring(Caller by, OrganisationId owner)
+    {
+        if (by.MayEditFor(owner))
+        {
+            return null;
+        }
+
+        return by.Organisation == owner ? CommonRefusals.NotAnEditor : UpdateRefusals.NotFound;
+    }
+
+    /// <summary>Why an export may not change the update; null if it may. Also refuses a repeated command.</summary>
+    public static Refusal? CheckExport(PostHistory history) =>
+        history.AcceptsExport ? null : UpdateRefusals.WrittenMeanwhile;
+
+    /// <summary>Gives an existing update the id of the mirrored post that it was recognised as.</summary>
+    public Decision<UpdateEvent> AssignExternalId(PostHistory history, string externalIdHash, UpdateId alias) =>
+        history.IsBehind(this)
+            ? UpdateRefusals.WrittenMeanwhile
+            : new ExternalIdAssigned(externalIdHash) { Alias = alias, Locked = !history.AcceptsMirror };
 
     public static Decision<UpdateEvent> Identify(string? externalIdHash) =>
         externalIdHash is null ? Decision.AlreadySo : new ExternalIdAssigned(externalIdHash);
@@ -88,14 +103,14 @@ internal sealed partial record Update
 
     /// <summary>Undoes the website's own withdrawal, and makes an ordinary revision that does not lock.</summary>
     public Decision<UpdateEvent> FollowPost(
-        UpdateViewer who,
+        UpdateViewer viewer,
         WriterChanged? takeover,
         Func<Update, Decision<UpdateEvent>> revise,
         DateTimeOffset now
     )
     {
         var needsPublishing = State == UpdateState.Withdrawn || (takeover is not null && IsPublicSoon);
-        if (needsPublishing && !who.By.MayPublishUpdates())
+        if (needsPublishing && !viewer.By.MayPublishUpdates())
         {
             return UpdateRefusals.PublishOutOfScope;
         }
@@ -134,10 +149,10 @@ internal sealed partial record Update
             _ => new UpdateWithdrawn(reasonHash, now, AtSource: true),
         };
 
-    public Decision<UpdateEvent> MergeCopy(UpdateViewer who, UpdateId into, DateTimeOffset now) =>
+    public Decision<UpdateEvent> MergeCopy(UpdateViewer viewer, UpdateId into, DateTimeOffset now) =>
         State switch
         {
-            _ when ForOwner(who) is { } refusal => refusal,
+            _ when CheckEditorOfOwner(viewer) is { } refusal => refusal,
             UpdateState.Withdrawn or UpdateState.Merged => Decision.AlreadySo,
             _ => new UpdateMerged(into, now),
         };

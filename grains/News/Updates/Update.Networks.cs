@@ -49,11 +49,11 @@ internal sealed partial record Update
     }
 
     public Decision<UpdateEvent> AcknowledgeRemoval(
-        UpdateViewer who,
+        UpdateViewer viewer,
         ImmutableArray<string> reasons,
         DateTimeOffset now
     ) =>
-        ForOwner(who) switch
+        CheckEditorOfOwner(viewer) switch
         {
             { } refusal => refusal,
             _ when !Comments.Any(it => reasons.Contains(it.Hash)) => Decision.AlreadySo,
@@ -102,10 +102,16 @@ internal sealed partial record Update
         ];
     }
 
-    private Refusal? CheckNetworks(ContentHashes said) =>
-        said.Networks.Any(RemovedFrom.Contains) ? NetworkRefusals.Removed
-        : IsOfMember && said.Networks.IsEmpty && State != UpdateState.Withdrawn ? UpdateRefusals.OwnerCannotPublish
-        : null;
+    private Refusal? CheckNetworks(ContentHashes hashes)
+    {
+        if (hashes.Networks.Any(RemovedFrom.Contains))
+        {
+            return NetworkRefusals.Removed;
+        }
+
+        var lacksNetwork = IsOfMember && hashes.Networks.IsEmpty && State != UpdateState.Withdrawn;
+        return lacksNetwork ? UpdateRefusals.OwnerCannotPublish : null;
+    }
 
     private Update With(UpdateNetworkRemoved removed) =>
         this with

@@ -1,5 +1,6 @@
 using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
+using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
@@ -10,19 +11,24 @@ namespace NetworkBackend.Updates;
 /// <summary>Publication, scheduling and withdrawal.</summary>
 internal sealed partial record Update
 {
-    public Decision<UpdateEvent> Publish(UpdateViewer who, UpdateContext facts, DateTimeOffset now) =>
-        (ForOwner(who), State) switch
+    public Decision<UpdateEvent> Publish(UpdateViewer viewer, UpdateContext context, DateTimeOffset now)
+    {
+        Decision<UpdateEvent> decision = (CheckEditorOfOwner(viewer), State) switch
         {
             ({ } refusal, _) => refusal,
             (_, UpdateState.Published) => Decision.AlreadySo,
             (_, UpdateState.Withdrawn) => UpdateRefusals.IsWithdrawn,
             (_, UpdateState.Merged) => UpdateRefusals.IsMerged,
             _ when Readable.IsEmpty => UpdateRefusals.NoText,
-            _ => facts.Check(who.By) is { } refusal ? refusal : PublicationOf(Said, FirstPublished, now),
+            _ when CheckReferences(viewer.By, context) is { } refusal => refusal,
+            _ => PublicationOf(Said, FirstPublished, now),
         };
+        return decision.UnlessClosed(context.ClosedCentres, Joining);
+    }
 
-    public Decision<UpdateEvent> Schedule(UpdateViewer who, Moment moment, DateTimeOffset now) =>
-        (ForOwner(who), State, TimeOf(moment, now)) switch
+    public Decision<UpdateEvent> Schedule(UpdateViewer viewer, Moment moment, UpdateContext context, DateTimeOffset now)
+    {
+        Decision<UpdateEvent> decision = (CheckEditorOfOwner(viewer), State, TimeOf(moment, now)) switch
         {
             ({ } refusal, _, _) => refusal,
             (_, UpdateState.Withdrawn, _) => UpdateRefusals.IsWithdrawn,
@@ -32,9 +38,11 @@ internal sealed partial record Update
             (_, _, var at) when at.Time == PublishAt => Decision.AlreadySo,
             (_, _, var at) => new PublicationScheduled(at.Time),
         };
+        return decision.UnlessClosed(context.ClosedCentres, Joining);
+    }
 
-    public Decision<UpdateEvent> Unschedule(UpdateViewer who) =>
-        (ForOwner(who), PublishAt) switch
+    public Decision<UpdateEvent> Unschedule(UpdateViewer viewer) =>
+        (CheckEditorOfOwner(viewer), PublishAt) switch
         {
             ({ } refusal, _) => refusal,
             (_, null) => Decision.AlreadySo,
@@ -43,28 +51,39 @@ internal sealed partial record Update
 
     /// <summary>Publishes, schedules or unschedules a draft that has just been saved.</summary>
     public Decision<UpdateEvent> Advance(
-        UpdateViewer who,
+        UpdateViewer viewer,
         Publication? publication,
-        UpdateContext facts,
+        UpdateContext context,
         DateTimeOffset now
     ) =>
         publication switch
         {
             _ when publication is null || State == UpdateState.Published => Decision.AlreadySo,
-            _ when !who.By.MayPublishUpdates() => UpdateRefusals.PublishOutOfScope,
-            { IsNow: true } => Publish(who, facts, now),
-            { At: { } moment } => Schedule(who, moment, now),
-            _ => Unschedule(who),
+            _ when !viewer.By.MayPublishUpdates() => UpdateRefusals.PublishOutOfScope,
+            { IsNow: true } => Publish(viewer, context, now),
+            { At: { } moment } => Schedule(viewer, moment, context, now),
+            _ => Unschedule(viewer),
         };
 
-    /// <summary>Publishes the update at its scheduled time. The permission was checked when it was scheduled; all other rules apply as of now.</summary>
-    public Decision<UpdateEvent> PublishAsScheduled(UpdateContext facts, DateTimeOffset now) =>
-        PublishAt is null || PublishAt > now ? Decision.AlreadySo
-        : Publish(SystemEditor, facts, now) is { Refusal: { } refusal } ? new PublicationMissed(refusal.Code)
-        : PublicationOf(Said, FirstPublished, now) with { AsScheduled = true };
+    /// <summary>Publishes at the scheduled time. Permission and closed centres were checked when it was scheduled; other rules apply now.</summary>
+    public Decision<UpdateEvent> PublishAsScheduled(UpdateContext context, DateTimeOffset now)
+    {
+        if (PublishAt is null || PublishAt > now)
+        {
+            return Decision.AlreadySo;
+        }
 
-    public Decision<UpdateEvent> Withdraw(UpdateViewer who, string reason, string reasonHash, DateTimeOffset now) =>
-        (ForOwner(who), State) switch
+        if (Publish(SystemEditor, context, now).Refusal is { } refusal)
+        {
+            return new PublicationMissed(refusal.Code);
+        }
+
+        var published = PublicationOf(Said, FirstPublished, now);
+        return published with { AsScheduled = true };
+    }
+
+    public Decision<UpdateEvent> Withdraw(UpdateViewer viewer, string reason, string reasonHash, DateTimeOffset now) =>
+        (CheckEditorOfOwner(viewer), State) switch
         {
             ({ } refusal, _) => refusal,
             (_, UpdateState.Withdrawn) => Decision.AlreadySo,
@@ -74,11 +93,21 @@ internal sealed partial record Update
         };
 
     /// <summary>Gives a withdrawn update another reason. The time stays.</summary>
-    public Decision<UpdateEvent> CorrectReason(UpdateViewer who, string reason, string reasonHash) =>
-        (ForOwner(who) ?? CommandTextFields.WithdrawalReason.Check(reason)) is { } refusal ? refusal
-        : string.IsNullOrWhiteSpace(reason) ? UpdateRefusals.NoReason
-        : reasonHash == ReasonHash ? Decision.AlreadySo
-        : new UpdateWithdrawn(reasonHash, Withdrawn!.Value);
+    public Decision<UpdateEvent> CorrectReason(UpdateViewer viewer, string reason, string reasonHash)
+    {
+        var refusal = CheckEditorOfOwner(viewer) ?? CommandTextFields.WithdrawalReason.Check(reason);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        if (string.IsNullOrWhiteSpace(reason))
+        {
+            return UpdateRefusals.NoReason;
+        }
+
+        return reasonHash == ReasonHash ? Decision.AlreadySo : new UpdateWithdrawn(reasonHash, Withdrawn!.Value);
+    }
 
     /// <summary>
     /// True if erasing the update need not withdraw it again. An update that was published and withdrawn after the caller had read a version does not count:

@@ -1,4 +1,6 @@
 using System.Text.Json.Serialization;
+using NetworkBackend.Callers;
+using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
@@ -23,8 +25,8 @@ internal sealed partial record Update
     [JsonIgnore]
     private Update Undeleted => State == UpdateState.Deleted ? With(new DraftRestored()) : this;
 
-    public Decision<UpdateEvent> Delete(UpdateViewer who, DateTimeOffset now) =>
-        (Undeleted.ForOwner(who), State) switch
+    public Decision<UpdateEvent> Delete(UpdateViewer viewer, DateTimeOffset now) =>
+        (Undeleted.CheckEditorOfOwner(viewer), State) switch
         {
             ({ } refusal, _) => refusal,
             (_, UpdateState.Deleted) => Decision.AlreadySo,
@@ -34,8 +36,15 @@ internal sealed partial record Update
             _ => new DraftDeleted(now + KeptFor),
         };
 
-    public Decision<UpdateEvent> Restore(UpdateViewer who) =>
-        (Undeleted.ForOwner(who), State) switch
+    /// <summary>Only the owner's staff can read a deleted draft.</summary>
+    public Refusal? CheckReadingDeleted(Caller by)
+    {
+        var isDeleted = State == UpdateState.Deleted && EraseAt is not null;
+        return isDeleted && by.MayReadFor(Owner) && by.MayReadUpdates() ? null : UpdateRefusals.NotFound;
+    }
+
+    public Decision<UpdateEvent> Restore(UpdateViewer viewer) =>
+        (Undeleted.CheckEditorOfOwner(viewer), State) switch
         {
             ({ } refusal, _) => refusal,
             (_, UpdateState.Deleted) => new DraftRestored(),
@@ -44,8 +53,8 @@ internal sealed partial record Update
         };
 
     /// <summary>Withdraws the update before its texts are erased, also if it is a deleted draft.</summary>
-    public Decision<UpdateEvent> Discard(UpdateViewer who, string reason, string reasonHash, DateTimeOffset now) =>
-        Undeleted.Withdraw(who, reason, reasonHash, now);
+    public Decision<UpdateEvent> Discard(UpdateViewer viewer, string reason, string reasonHash, DateTimeOffset now) =>
+        Undeleted.Withdraw(viewer, reason, reasonHash, now);
 
     /// <summary>The same when its time has come. Does nothing if somebody has restored it meanwhile.</summary>
     public Decision<UpdateEvent> DiscardWhenDue(string reason, string reasonHash, DateTimeOffset now) =>

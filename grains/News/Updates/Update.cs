@@ -1,11 +1,9 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
-using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Feeds;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
-using NetworkBackend.Pictures;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Journals;
@@ -69,7 +67,7 @@ internal sealed partial record Update
 
     /// <summary>True for an update that had been published long before it entered its feeds.</summary>
     [JsonIgnore]
-    public bool IsLate => (Entered ?? Created) - Published > Standing.Late;
+    public bool IsLate => (Entered ?? Created) - Published > FeedSortKey.Late;
 
     /// <summary>True if a change is published without anybody publishing it: at once, or at the scheduled time.</summary>
     [JsonIgnore]
@@ -85,9 +83,12 @@ internal sealed partial record Update
     /// </summary>
     [JsonIgnore]
     public ImmutableHashSet<FeedId> Feeds =>
-        State != UpdateState.Published || Readable.IsEmpty ? []
-        : IsForMembers ? [.. Said.Networks.Select(FeedId.OfMembers)]
-        : PublicFeeds();
+        this switch
+        {
+            { State: not UpdateState.Published } or { Readable.IsEmpty: true } => [],
+            { IsForMembers: true } => [.. Said.Networks.Select(FeedId.OfMembers)],
+            _ => PublicFeeds(),
+        };
 
     /// <summary>True for callers who see more than the public: staff of the owner and of invited centres, and operators, within their scopes.</summary>
     public bool Concerns(Caller by) =>
@@ -106,13 +107,13 @@ internal sealed partial record Update
     }
 
     /// <summary>Why the caller cannot see the update; null if they can.</summary>
-    public Refusal? Hidden(UpdateViewer who) =>
+    public Refusal? Hidden(UpdateViewer viewer) =>
         State switch
         {
             UpdateState.Unknown => UpdateRefusals.NotFound,
-            UpdateState.Deleted => Concerns(who.By) ? UpdateRefusals.Deleted : UpdateRefusals.NotFound,
-            _ when Concerns(who.By) => null,
-            _ when IsForMembers && !who.IsMember => UpdateRefusals.NotFound,
+            UpdateState.Deleted => Concerns(viewer.By) ? UpdateRefusals.Deleted : UpdateRefusals.NotFound,
+            _ when Concerns(viewer.By) => null,
+            _ when IsForMembers && !viewer.IsMember => UpdateRefusals.NotFound,
             UpdateState.Published => null,
             UpdateState.Merged when Published is not null => null,
             UpdateState.Withdrawn when Published is not null => UpdateRefusals.Withdrawn,
@@ -123,55 +124,11 @@ internal sealed partial record Update
     [JsonIgnore]
     public Caller SystemEditor => new(Person: null, Owner, Role.Editor, Scopes: [], Key: null);
 
-    /// <param name="redaction">The requested redaction.</param>
-    /// <param name="texts">All texts that the revision ever had in these languages.</param>
-    /// <param name="reasonHash">The hash of the reason's text.</param>
-    /// <param name="pictures">The pictures that the revision ever had, except those that a later revision shows.</param>
-    /// <param name="origins">The <see cref="OriginHashes"/>, if no text is left that they belong to.</param>
-    /// <param name="attached">The files that the revision ever had, except those that a later revision shows.</param>
-    public Decision<UpdateEvent> Redact(
-        UpdateViewer who,
-        RedactionRequest redaction,
-        ImmutableArray<TextHash> texts,
-        string reasonHash,
-        DateTimeOffset now,
-        ImmutableArray<PictureId> pictures = default,
-        ImmutableArray<string>? origins = null,
-        ReplacedAttachments? attached = null
-    )
-    {
-        var refusal = ForOwner(who)
-            ?? (
-                string.IsNullOrWhiteSpace(redaction.Reason) ? UpdateRefusals.NoReason
-                : redaction.Revision < 1 || redaction.Revision > Revision ? UpdateRefusals.NoRevision
-                : texts.IsEmpty ? UpdateRefusals.NoSuchText
-                : CommandTextFields.RedactionReason.Check(redaction.Reason)
-            );
-        if (refusal is not null)
-        {
-            return refusal;
-        }
+    /// <summary>True for a merged update, whose texts only its own centre still sees.</summary>
+    public bool HasNoTextsFor(Caller by) => State == UpdateState.Merged && !Concerns(by);
 
-        TextHash[] hit = [.. texts.Where(it => !IsRedacted(it.Hash))];
-        var standing =
-            redaction.Revision == Revision
-                ? []
-                : Said.Texts.Where(it => hit.Any(text => text.Hash == it.Hash)).ToArray();
-        return (hit, standing) switch
-        {
-            ([], _) => Decision.AlreadySo,
-            (_, not []) => UpdateRefusals.TextStillStands(string.Join(", ", standing.Select(it => it.Language))),
-            _ => new TextsRedacted(
-                redaction.Revision,
-                [.. hit.Select(it => it.Language).Distinct()],
-                [.. hit.Select(it => it.Hash).Distinct(), .. origins ?? [], .. attached?.Attached ?? []],
-                reasonHash,
-                now,
-                pictures.IsDefaultOrEmpty ? null : pictures,
-                Files: attached is { Files.IsEmpty: false } ? attached.Files : null
-            ),
-        };
-    }
+    /// <summary>True if a caller who sees the update may also read this revision.</summary>
+    public bool ShowsRevision(Caller by, int number) => !HasNoTextsFor(by) && number >= OldestRevisionFor(by);
 
     /// <summary>True if the text was redacted.</summary>
     public bool IsRedacted(string hash) =>
@@ -228,10 +185,10 @@ internal sealed partial record Update
                 HadFiles = !drafted.Said.AllFiles.IsEmpty,
                 IsOfMember = drafted.OfMember is true,
             },
-            UpdateEdited edited => Saying(edited.Said, edited.Kind)
-                .WithOrigin(edited.Imported ?? SaidAtSource(edited.AtSource, edited.Said)),
-            UpdateRevised revised => Saying(revised.Said, revised.Kind)
-                .WithOrigin(revised.Imported ?? SaidAtSource(revised.AtSource, revised.Said)) with
+            UpdateEdited edited => WithContent(edited.Said, edited.Kind)
+                .WithOrigin(edited.Imported ?? OriginAfterEdit(edited.AtSource, edited.Said)),
+            UpdateRevised revised => WithContent(revised.Said, revised.Kind)
+                .WithOrigin(revised.Imported ?? OriginAfterEdit(revised.AtSource, revised.Said)) with
             {
                 Revision = revised.Revision,
                 Revised = revised.At,
@@ -308,12 +265,12 @@ internal sealed partial record Update
     public Update With(ImmutableArray<UpdateEvent> events) =>
         events.Aggregate(this, (state, change) => state.With(change));
 
-    private Refusal? ForOwner(UpdateViewer who) =>
-        Hidden(who) switch
+    private Refusal? CheckEditorOfOwner(UpdateViewer viewer) =>
+        Hidden(viewer) switch
         {
             { } hidden => hidden,
-            _ when who.By.MayEditFor(Owner) => null,
-            _ when who.By.Organisation == Owner => CommonRefusals.NotAnEditor,
+            _ when viewer.By.MayEditFor(Owner) => null,
+            _ when viewer.By.Organisation == Owner => CommonRefusals.NotAnEditor,
             _ => UpdateRefusals.NotTheOwner,
         };
 }

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
-using NetworkBackend.Callers;
+using NetworkBackend.Files;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
+using NetworkBackend.Pictures;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
 
@@ -11,6 +12,15 @@ namespace NetworkBackend.Updates;
 /// <param name="NotNetworks">The named networks that do not exist.</param>
 internal sealed record UpdateContext(ImmutableArray<OrganisationId> NotCentres, ImmutableArray<NetworkId> NotNetworks)
 {
+    /// <summary>Nothing is missing or closed.</summary>
+    public static UpdateContext None { get; } = new(NotCentres: [], NotNetworks: []);
+
+    /// <summary>The owner and invited centres that have closed down. Empty when the installation itself is the caller.</summary>
+    public ImmutableArray<OrganisationId> ClosedCentres { get; init; } = [];
+
+    /// <summary>The pictures whose alternative texts change with the command.</summary>
+    public AltTextChange AltTexts { get; init; } = new();
+
     /// <summary>True if the owner is a member organisation.</summary>
     public bool IsOfMember { get; init; }
 
@@ -21,32 +31,42 @@ internal sealed record UpdateContext(ImmutableArray<OrganisationId> NotCentres, 
     public bool LacksMember { get; init; }
 
     /// <summary>The named networks that have ended.</summary>
-    public ImmutableArray<NetworkId> Closed { get; init; } = [];
+    public ImmutableArray<NetworkId> ClosedNetworks { get; init; } = [];
 
     /// <summary>The named networks of which the owner is not a member.</summary>
-    public ImmutableArray<NetworkId> Foreign { get; init; } = [];
+    public ImmutableArray<NetworkId> ForeignNetworks { get; init; } = [];
 
     /// <summary>True if the owner does not have the requested picture.</summary>
     public bool LacksPicture { get; init; }
 
     /// <summary>True if the owner does not have one of the requested files.</summary>
     public bool LacksFile { get; init; }
+}
 
-    /// <summary>Checks that everything named exists, and that the owner may post in the networks.</summary>
-    public Refusal? Check(Caller by) =>
-        this switch
-        {
-            { NotCentres.IsEmpty: false } => UpdateRefusals.NotCentres(string.Join(", ", NotCentres)),
-            { NotNetworks.IsEmpty: false } => UpdateRefusals.NotNetworks(string.Join(", ", NotNetworks)),
-            { LacksMember: true } => MemberRefusals.NotInvitable,
-            { LacksPicture: true } => UpdateRefusals.NoSuchPicture,
-            { LacksFile: true } => UpdateRefusals.NoSuchFile,
+/// <summary>The facts for the answer to an invitation.</summary>
+/// <param name="ReadWriting">The number of the text that the centre has read; null for the current one.</param>
+/// <param name="CommentHash">The hash of its comment to the owner; null for none.</param>
+/// <param name="ClosedCentres">The answering centre, if it has closed down.</param>
+internal sealed record ConsentContext(
+    int? ReadWriting,
+    string? CommentHash,
+    ImmutableArray<OrganisationId> ClosedCentres
+);
 
-            // Operators may import updates of networks that have ended, and of former members.
-            _ when by.IsOperator => null,
-            { Closed.IsEmpty: false } => UpdateRefusals.NetworkClosed(string.Join(", ", Closed)),
-            { Foreign.IsEmpty: false } => UpdateRefusals.NotAMember(string.Join(", ", Foreign)),
-            { IsOfMember: true, IsForCentresOnly: true } => NetworkRefusals.CentresOnly,
-            _ => null,
-        };
+/// <summary>What a redaction erases, as found in the update's history.</summary>
+/// <param name="Texts">All texts that the revision ever had in the requested languages.</param>
+/// <param name="Writings">The number of writings that were searched.</param>
+internal sealed record RedactionContext(ImmutableArray<TextHash> Texts, int Writings)
+{
+    /// <summary>The pictures that the revision ever had, except those that a later revision shows.</summary>
+    public ImmutableArray<PictureId> Pictures { get; init; } = [];
+
+    /// <summary>The same for files.</summary>
+    public ImmutableArray<FileId> Files { get; init; } = [];
+
+    /// <summary>The same for the hashes of captions and <see cref="Attachments"/>.</summary>
+    public ImmutableArray<string> Attached { get; init; } = [];
+
+    /// <summary>The <see cref="Update.OriginHashes"/>, if no text is left that they belong to.</summary>
+    public ImmutableArray<string> Origins { get; init; } = [];
 }

@@ -95,10 +95,10 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         Dictionary<string, (int Revision, string Language)> found = new(StringComparer.Ordinal);
         foreach (var (_, after) in erased.History)
         {
-            after
-                .Said.Texts.Where(it => erased.Hashes.Contains(it.Hash))
-                .ToList()
-                .ForEach(it => found[it.Hash] = (after.Revision, it.Language));
+            foreach (var text in after.Said.Texts.Where(it => erased.Hashes.Contains(it.Hash)))
+            {
+                found[text.Hash] = (after.Revision, text.Language);
+            }
         }
 
         string[] comments =
@@ -113,64 +113,67 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             .Hashes.Except(comments)
             .GroupBy(it => found.TryGetValue(it, out var place) ? place.Revision : erased.Now.Revision)
             .OrderBy(it => it.Key)
-            .Select(it => new TextsRedacted(
-                it.Key,
-                [.. it.Where(found.ContainsKey).Select(hash => found[hash].Language).Distinct()],
-                [.. it],
+            .Select(revision => new TextsRedacted(
+                revision.Key,
+                [.. revision.Where(found.ContainsKey).Select(hash => found[hash].Language).Distinct()],
+                [.. revision],
                 erased.Reason.Hash,
                 erased.At
             ));
         return comments.Length == 0 ? redactions : [.. redactions, TextsRedacted.Comments([.. comments], erased.At)];
     }
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Update, UpdateEvent> happened) =>
-        [happened.After.Owner, .. happened.After.Others.Select(it => it.Id)];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Update, UpdateEvent> applied) =>
+        [applied.After.Owner, .. applied.After.Others.Select(it => it.Id)];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Update, UpdateEvent> happened) =>
+    public ImmutableArray<Statement> Rows(AppliedEvent<Update, UpdateEvent> applied) =>
         [
-            Row(happened),
-            .. happened.Before.Said.Equals(happened.After.Said) ? [] : Variants(happened),
-            .. UpdateLabels.Rows(happened),
-            .. ExternalUpdateQueries.Rows(happened),
-            .. Change(happened),
-            .. UpdateMedia.PictureRows(happened),
-            .. happened
+            Row(applied),
+            .. applied.Before.Said.Equals(applied.After.Said) ? [] : Variants(applied),
+            .. UpdateLabels.Rows(applied),
+            .. ExternalUpdateQueries.Rows(applied),
+            .. Change(applied),
+            .. UpdateMedia.PictureRows(applied),
+            .. applied
                 .After.RemovalTasks()
-                .Rows($"update/u:{happened.Id}", happened.Id, happened.Before.Owner, happened.After.Owner),
-            .. GalleryRows.Of(happened),
-            .. UpdateMedia.FileRows(happened),
+                .Rows($"update/u:{applied.Id}", applied.Id, applied.Before.Owner, applied.After.Owner),
+            .. GalleryRows.Of(applied),
+            .. UpdateMedia.FileRows(applied),
             .. SearchDocument.Rows(
-                $"update/u:{happened.Id}",
-                happened.Id,
-                SearchDocumentOf(happened.Before),
-                SearchDocumentOf(happened.After)
+                $"update/u:{applied.Id}",
+                applied.Id,
+                SearchDocumentOf(applied.Before),
+                SearchDocumentOf(applied.After)
             ),
-            .. Deadlines.Of($"update/u:{happened.Id}", happened.Before.Due, happened.After.Due),
+            .. Deadlines.Of($"update/u:{applied.Id}", applied.Before.Due, applied.After.Due),
         ];
 
     private static Statement Row(AppliedEvent<Update, UpdateEvent> applied)
     {
         var after = applied.After;
         var id = applied.Id;
+        var others = JournalJson.Write(after.Others.WithOwner(after.Owner, after.IsOfMember));
+        var topics = JournalJson.Write(after.Said.Topics);
+        var tags = JournalJson.Write(after.Said.Tags);
+        var networks = JournalJson.Write(after.Said.Networks);
+        var audience = after.IsForMembers ? "members" : "public";
+        var redactions = JournalJson.Write(
+            after.Redactions.Select(it => new Redaction(it.Revision, it.Languages, it.At, null))
+        );
+        var material = after.Said.Material is null ? null : JournalJson.Write(after.Said.Material);
 
         // Only the command that creates the row counts.
         var source = AnnouncementSources.Of(applied);
-        return Statement.Of(
+        var upsert = Statement.Of(
             $"""
             INSERT INTO update_row (id, version, state, owner, revision, created, dated, published, revised, withdrawn, reason_hash, others, topics, tags, networks,
               audience, redactions, publish_at, imported_from, link_hash, merged_into, picture, attached, material,
               announced_activity, announced_text)
             VALUES ({id}, {applied.Version}, {after.State.Word()}, {after.Owner.Value}, {after.Revision}, {after.Created}, {after.Dated}, {after.Published},
-              {after.Revised}, {after.Withdrawn}, {after.ReasonHash}, {JournalJson.Write(
-                after.Others.WithOwner(after.Owner, after.IsOfMember)
-            )}, {JournalJson.Write(after.Said.Topics)},
-              {JournalJson.Write(after.Said.Tags)}, {JournalJson.Write(after.Said.Networks)}, {(
-                after.IsForMembers ? "members" : "public"
-            )},
-              {JournalJson.Write(
-                after.Redactions.Select(it => new Redaction(it.Revision, it.Languages, it.At, null))
-            )}, {after.PublishAt}, {after.Imported?.Source.Value}, {after.Imported?.LinkHash}, {after.MergedInto?.Value}, {after.Said.Picture?.Value},
-              {after.Said.Attached}, {(after.Said.Material is { } material ? JournalJson.Write(material) : null)},
+              {after.Revised}, {after.Withdrawn}, {after.ReasonHash}, {others}, {topics},
+              {tags}, {networks}, {audience},
+              {redactions}, {after.PublishAt}, {after.Imported?.Source.Value}, {after.Imported?.LinkHash}, {after.MergedInto?.Value}, {after.Said.Picture?.Value},
+              {after.Said.Attached}, {material},
               {source?.Activity?.Value}, {source?.Consultation?.Value})
             ON CONFLICT (id) DO UPDATE SET version = excluded.version, state = excluded.state, revision = excluded.revision, dated = excluded.dated, published = excluded.published,
               revised = excluded.revised, withdrawn = excluded.withdrawn, reason_hash = excluded.reason_hash, others = excluded.others,
@@ -178,32 +181,29 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
               redactions = excluded.redactions, publish_at = excluded.publish_at, imported_from = excluded.imported_from, link_hash = excluded.link_hash,
               merged_into = excluded.merged_into, picture = excluded.picture, attached = excluded.attached, material = excluded.material
             """
-        ) with
-        {
-            IsWhole = true,
-        };
+        );
+        return upsert with { IsWhole = true };
     }
 
-    private static IEnumerable<Statement> Variants(AppliedEvent<Update, UpdateEvent> applied) =>
-        [
-            .. applied.Before.Revision == applied.After.Revision
-                ?
-                [
-                    Statement.Of(
-                        $"DELETE FROM update_variant WHERE update_id = {applied.Id} AND revision = {applied.After.Revision}"
-                    ),
-                ]
-                : ImmutableArray<Statement>.Empty,
-            .. applied.After.Said.Texts.Select(
-                (text, i) =>
-                    Statement.Of(
-                        $"""
-                        INSERT INTO update_variant (update_id, revision, place, language, hash)
-                        VALUES ({applied.Id}, {applied.After.Revision}, {i}, {text.Language}, {text.Hash})
-                        """
-                    )
-            ),
-        ];
+    private static IEnumerable<Statement> Variants(AppliedEvent<Update, UpdateEvent> applied)
+    {
+        if (applied.Before.Revision == applied.After.Revision)
+        {
+            yield return Statement.Of(
+                $"DELETE FROM update_variant WHERE update_id = {applied.Id} AND revision = {applied.After.Revision}"
+            );
+        }
+
+        foreach (var (place, text) in applied.After.Said.Texts.Index())
+        {
+            yield return Statement.Of(
+                $"""
+                INSERT INTO update_variant (update_id, revision, place, language, hash)
+                VALUES ({applied.Id}, {applied.After.Revision}, {place}, {text.Language}, {text.Hash})
+                """
+            );
+        }
+    }
 
     /// <summary>The change events. Those of an update for members appear only in the change logs of its networks.</summary>
     private static IEnumerable<Statement> Change(AppliedEvent<Update, UpdateEvent> applied)
@@ -251,30 +251,35 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
     /// <summary>
     /// The searchable content of a published update. An update for members can be found by members of its networks, and by its owner and co-publishers.
     /// </summary>
-    private static SearchDocument? SearchDocumentOf(Update of) =>
-        of.State != UpdateState.Published || of.Readable.IsEmpty
-            ? null
-            : new()
-            {
-                Kind = ThingKind.Update,
-                Dated = of.Dated,
-                Texts =
-                [
-                    .. of.Readable.Select(it => new SearchDocumentText(it.Language, it.Hash, Title: null, Text: null)),
-                ],
-                Files = of.Said.AllFiles,
-                Centres = [.. of.Centres],
-                Members = [.. of.Members],
-                Networks = of.Said.Networks,
-                Topics = of.Said.Topics,
-                Tags = of.Said.Tags,
-                Readers = of.IsForMembers
-                    ?
-                    [
-                        .. of.Said.Networks.Select(SearchLabels.MembersOf),
-                        SearchLabels.StaffOf(of.Owner),
-                        .. of.Others.Select(it => SearchLabels.StaffOf(it.Id)),
-                    ]
-                    : [SearchLabels.Public],
-            };
+    private static SearchDocument? SearchDocumentOf(Update update)
+    {
+        if (update.State != UpdateState.Published || update.Readable.IsEmpty)
+        {
+            return null;
+        }
+
+        return new()
+        {
+            Kind = ThingKind.Update,
+            Dated = update.Dated,
+            Texts =
+            [
+                .. update.Readable.Select(it => new SearchDocumentText(it.Language, it.Hash, Title: null, Text: null)),
+            ],
+            Files = update.Said.AllFiles,
+            Centres = [.. update.Centres],
+            Members = [.. update.Members],
+            Networks = update.Said.Networks,
+            Topics = update.Said.Topics,
+            Tags = update.Said.Tags,
+            Readers = update.IsForMembers ? MembersAndStaffOf(update) : [SearchLabels.Public],
+        };
+    }
+
+    private static ImmutableArray<string> MembersAndStaffOf(Update update) =>
+        [
+            .. update.Said.Networks.Select(SearchLabels.MembersOf),
+            SearchLabels.StaffOf(update.Owner),
+            .. update.Others.Select(it => SearchLabels.StaffOf(it.Id)),
+        ];
 }

@@ -88,13 +88,8 @@ internal sealed record ContentHashes(
             Picture = pictures.FirstOrDefault()?.Id,
             Gallery = pictures is [] or [{ Hash: null }] ? null : pictures,
         };
-        return Attached is { } attached && erased.Hashes.Contains(attached)
-            ? rest with
-            {
-                Files = null,
-                Attached = null,
-            }
-            : rest;
+        var erasesAttachments = Attached is { } attached && erased.Hashes.Contains(attached);
+        return erasesAttachments ? rest with { Files = null, Attached = null } : rest;
     }
 
     /// <summary>True if both say and show the same to readers.</summary>

@@ -18,7 +18,7 @@ internal sealed partial class UpdateFeeds(
     ILogger<UpdateFeeds> log
 ) : IScoped
 {
-    private readonly Dictionary<(FeedId Feed, DateTimeOffset Published), long> _stands = [];
+    private readonly Dictionary<(FeedId Feed, DateTimeOffset Published), long> _sortKeys = [];
 
     public async Task<Outcome<Versioned<Update>>> Record(
         UpdateId id,
@@ -49,7 +49,7 @@ internal sealed partial class UpdateFeeds(
 
             foreach (var feed in unknown)
             {
-                _stands[(feed, published!.Published!.Value)] = await entries.StandsSince(
+                _sortKeys[(feed, published!.Published!.Value)] = await entries.StandsSince(
                     feed,
                     published.Published.Value,
                     cancellation
@@ -58,14 +58,16 @@ internal sealed partial class UpdateFeeds(
 
             Decision<UpdateEvent> Decide(Update before)
             {
-                (changed, unknown) = ([], []);
+                changed = [];
+                unknown = [];
                 var decision = decide(before);
                 if (decision.Refusal is not null || decision.Events.IsDefaultOrEmpty)
                 {
                     return decision;
                 }
 
-                var after = published = decision.Events.Aggregate(before, (it, change) => it.With(change));
+                var after = before.With(decision.Events);
+                published = after;
                 changed = [.. FeedChanges.Of(id, before, after, 0, default).Select(it => it.Feed)];
                 if (changed.IsEmpty)
                 {
@@ -74,14 +76,14 @@ internal sealed partial class UpdateFeeds(
 
                 // The position among older entries is read before the append, so that other appends do not wait for the query.
                 var late = after.IsLate ? after.Feeds.Except(before.Feeds) : [];
-                unknown = [.. late.Where(feed => !_stands.ContainsKey((feed, after.Published!.Value)))];
+                unknown = [.. late.Where(feed => !_sortKeys.ContainsKey((feed, after.Published!.Value)))];
                 if (!unknown.IsEmpty)
                 {
                     return UpdateRefusals.WrittenMeanwhile;
                 }
 
                 var stands = after.IsLate
-                    ? late.ToDictionary(feed => feed, feed => _stands[(feed, after.Published!.Value)])
+                    ? late.ToDictionary(feed => feed, feed => _sortKeys[(feed, after.Published!.Value)])
                     : null;
                 return FeedChanges.With(id, before, decision, stands);
             }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
+using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
@@ -16,32 +17,21 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var now = Journal.Durable;
-        int? read =
-            answer.Version is not { } version ? null
-            : version >= now.Version ? now.State.Writings
-            : (await Journal.StateAt(version, cancellation)).Writings;
         var comment = string.IsNullOrWhiteSpace(answer.Comment) ? null : WrittenText.Salted(answer.Comment.Trim());
-        return await UnlessClosed(
-            command,
-            [answer.Centre],
-            (update, who) =>
-                update
-                    .Answer(who, answer.Centre, answer.Answer, read, comment?.Hash)
-                    .Unless(InvitationAnswerFields.Comment.Check(answer.Comment)),
-            AppendExtras.None with
-            {
-                Texts = comment is null ? [] : [comment],
-            },
-            cancellation
+        ConsentContext context = new(
+            ReadWriting: await WritingAt(answer.Version, cancellation),
+            CommentHash: comment?.Hash,
+            ClosedCentres: await GrainFactory.ClosedAmong([answer.Centre], command.By, cancellation)
         );
+        var extras = AppendExtras.None with { Texts = comment is null ? [] : [comment] };
+        return await Record(command, (it, viewer) => it.Answer(viewer, answer, context), extras, cancellation);
     }
 
     public Task<Outcome<UpdateView>> TakeBack(Command command, OrganisationId centre, CancellationToken cancellation) =>
-        Record(command, (it, who) => it.TakeBack(who, centre), AppendExtras.None, cancellation);
+        Record(command, (it, viewer) => it.TakeBack(viewer, centre), AppendExtras.None, cancellation);
 
     public Task<Outcome<UpdateView>> Read(Command command, OrganisationId centre, CancellationToken cancellation) =>
-        Record(command, (it, who) => it.Read(who, centre), AppendExtras.None, cancellation);
+        Record(command, (it, viewer) => it.Read(viewer, centre), AppendExtras.None, cancellation);
 
     public Task<Outcome<UpdateView>> RedactComments(
         Command command,
@@ -56,11 +46,19 @@ internal sealed partial class UpdateGrain
     )
     {
         await Journal.Settled(cancellation);
-        var now = Journal.Durable.State;
-        return Hidden(await ViewerOf(by, cancellation)) is { } hidden ? hidden
-            : by.MayReadFor(centre) && now.Unconfirmed.FirstOrDefault(it => it.Centre == centre) is { } accepted
-                ? await history.ChangesSinceText(accepted.Writing, cancellation)
-            : ImmutableArray<TextChange>.Empty;
+        var update = Journal.Durable.State;
+        if (Hidden(await ViewerOf(by, cancellation)) is { } hidden)
+        {
+            return hidden;
+        }
+
+        var accepted = update.Unconfirmed.FirstOrDefault(it => it.Centre == centre);
+        if (accepted is null || !by.MayReadFor(centre))
+        {
+            return ImmutableArray<TextChange>.Empty;
+        }
+
+        return await history.ChangesSinceText(accepted.Writing, cancellation);
     }
 
     public async Task<Outcome<UpdateContent>> AcceptedBy(
@@ -78,6 +76,19 @@ internal sealed partial class UpdateGrain
             : update.Select(it => it.Content);
     }
 
+    /// <summary>The number of the text that the update had at a version; null without a version.</summary>
+    private async Task<int?> WritingAt(long? version, CancellationToken cancellation)
+    {
+        if (version is null)
+        {
+            return null;
+        }
+
+        var current = Journal.Durable;
+        var update = version >= current.Version ? current.State : await Journal.StateAt(version.Value, cancellation);
+        return update.Writings;
+    }
+
     /// <param name="centre">The centre that wrote them; null for all.</param>
     /// <param name="cancellation">Stops waiting.</param>
     private async Task<Outcome<UpdateView>> RedactComments(
@@ -89,7 +100,7 @@ internal sealed partial class UpdateGrain
         var hashes = await history.CommentsOf(centre, cancellation);
         var outcome = await Record(
             command,
-            (it, who) => it.RedactComments(who, centre, hashes, Clock.Now()),
+            (it, viewer) => it.RedactComments(viewer, centre, hashes, Clock.Now()),
             ErasedTexts.Of(Journal.Stream, hashes),
             cancellation
         );

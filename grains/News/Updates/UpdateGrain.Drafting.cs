@@ -2,7 +2,6 @@ using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
-using NetworkBackend.Pictures;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Shared.Journals;
 
@@ -52,18 +51,8 @@ internal sealed partial class UpdateGrain
             Tags: [],
             Networks: [.. open.Where(it => it == activity?.Profile.Network)]
         );
-        if (
-            await CannotDraft(
-                command.By,
-                owner,
-                content with
-                {
-                    Texts = [new("nb", text.Title, text.Text)],
-                },
-                cancellation
-            ) is
-            { } refusal
-        )
+        var trial = content with { Texts = [new("nb", text.Title, text.Text)] };
+        if (await CannotDraft(command.By, owner, trial, cancellation) is { } refusal)
         {
             return refusal;
         }
@@ -84,15 +73,8 @@ internal sealed partial class UpdateGrain
             source,
             CancellationToken.None
         );
-        UpdateDraft draft = new(
-            owner,
-            content with
-            {
-                Texts = whole is null ? [] : [whole],
-            },
-            Invite: [],
-            Source: source
-        );
+        content = content with { Texts = whole is null ? [] : [whole] };
+        UpdateDraft draft = new(owner, content, Invite: [], Source: source);
         return await Draft(command.Step("draft"), draft, CancellationToken.None);
     }
 
@@ -106,40 +88,21 @@ internal sealed partial class UpdateGrain
     {
         var files = await lookup.Files(draft.Owner, draft.Files, cancellation);
         draft = draft with { Content = draft.Content with { Files = files } };
-        var facts = await lookup.Facts(
-            draft.Owner,
-            [draft.Owner, .. draft.Invite],
-            draft.Content.Networks,
-            cancellation
-        ) with
+        var context = await lookup.FactsFor(command.By, draft, cancellation);
+        var (hashes, texts) = UpdateTexts.Of(draft.Content);
+        var extras = AppendExtras.None with
         {
-            LacksMember = await lookup.LacksMember(draft.InviteMembers, cancellation),
-            LacksPicture =
-                await lookup.MissingPictures(draft.Owner, draft.Content.Pictures.Select(it => it.Id), cancellation)
-                    is not [],
-            LacksFile = files.Length < draft.Files.Distinct().Count(),
+            Texts = externalId is null ? texts : texts.Add(externalId),
+            BeginsStream = true,
         };
-        var (said, stored) = UpdateTexts.Of(draft.Content);
-        var altTexts = draft.AltTexts.AddRange(AltTextChange.Of(draft.Content.Picture, draft.PictureAlt));
-        var alt = await AltTextChange.Find(GrainFactory, command.By, altTexts, cancellation);
-        var outcome = await UnlessClosed(
+
+        var outcome = await Record(
             command,
-            [draft.Owner, .. draft.Invite],
-            (update, who) =>
-                alt.AddTo(
-                    update
-                        .Draft(who, draft, said, facts, Clock.Now(), source)
-                        .Then(_ => Update.Identify(externalId?.Hash)),
-                    Clock.Now()
-                ),
-            AppendExtras.None with
-            {
-                Texts = externalId is null ? stored : stored.Add(externalId),
-                BeginsStream = true,
-            },
+            (update, viewer) => update.Draft(viewer, draft, hashes, context, Clock.Now(), source, externalId?.Hash),
+            extras,
             cancellation
         );
-        await alt.Announce(outcome.Succeeded);
+        await context.AltTexts.Announce(outcome.Succeeded);
         if (outcome is { Replayed: false, Value.State: UpdateState.Published })
         {
             // Feeds show it from the read model. Kept for a minute, it would only make garbage collection expensive.
@@ -158,10 +121,10 @@ internal sealed partial class UpdateGrain
     )
     {
         UpdateDraft draft = new(owner, content, Invite: []);
-        var (said, _) = UpdateTexts.Of(draft.Content);
-        var facts = await lookup.Facts(owner, [owner], content.Networks, cancellation);
-        var closed = await GrainFactory.ClosedAmong([owner], by, cancellation);
-        return Update.None.Draft(by, draft, said, facts, Clock.Now()).UnlessClosed(closed, Update.None.Joining).Refusal;
+        var (hashes, _) = UpdateTexts.Of(draft.Content);
+        var context = await lookup.Facts(owner, [owner], content.Networks, cancellation);
+        context = context with { ClosedCentres = await GrainFactory.ClosedAmong([owner], by, cancellation) };
+        return Update.None.Draft(by, draft, hashes, context, Clock.Now()).Refusal;
     }
 
     /// <summary>Fills a draft from another update, without networks that the owner has left, and without what was erased.</summary>
@@ -173,13 +136,13 @@ internal sealed partial class UpdateGrain
     )
     {
         var found = await GrainFactory.Update(from).Get(by, cancellation);
-        if (!found.Succeeded || found.Value.Owner != draft.Owner)
+        if (Update.CheckOriginal(found, draft) is { } refusal)
         {
-            return found.Refusal ?? UpdateRefusals.NotTheOwner;
+            return refusal;
         }
 
         var own = draft.Content;
-        var original = found.Value.Content;
+        var original = found.Value!.Content;
         var open = await GrainFactory.NetworkQueries.OpenToNews(draft.Owner, cancellation);
         var deleted = await lookup.MissingPictures(draft.Owner, original.Pictures.Select(it => it.Id), cancellation);
         var pictures = own.Pictures.IsEmpty ? original.Pictures.ExceptBy(deleted, it => it.Id) : own.Pictures;

@@ -38,32 +38,32 @@ internal sealed partial class UpdateGrain
     )
     {
         var reason = WrittenText.Of("", redaction.Reason);
-        var (texts, pictures, attached, writings) = await history.TextsOf(
-            redaction.Revision,
-            redaction.Languages,
-            cancellation
-        );
+        var context = await history.TextsOf(redaction.Revision, redaction.Languages, cancellation);
         var before = Journal.Durable.State;
-        var origins = before.OriginsErasedWith(texts);
+        context = context with { Origins = before.OriginsErasedWith(context.Texts) };
+        ImmutableArray<string> hashes =
+        [
+            .. context.Texts.Select(it => it.Hash),
+            .. context.Origins,
+            .. context.Attached,
+        ];
         AppendExtras extras = new(
             [reason],
             [
-                ErasedTexts.Erase(Journal.Stream, [.. texts.Select(it => it.Hash), .. origins, .. attached.Attached]),
-                .. pictures.SelectMany(it => StoredPictures.EraseWith(it, Id)),
-                .. FileTables.EraseWith(attached.Files, Id),
+                ErasedTexts.Erase(Journal.Stream, hashes),
+                .. context.Pictures.SelectMany(it => StoredPictures.EraseWith(it, Id)),
+                .. FileTables.EraseWith(context.Files, Id),
                 .. before.State == UpdateState.Withdrawn ? new[] { UnsavedCopies.Delete(Journal.Stream) } : [],
             ]
         );
-        var outcome = await Record(command, Decide, extras, cancellation);
-        return new(outcome, outcome.Refusal == UpdateRefusals.WrittenMeanwhile || IsOutdated(Journal.Durable.State));
-
-        // A concurrent edit can add a text that must be redacted, too.
-        bool IsOutdated(Update update) => update.Writings != writings;
-
-        Decision<UpdateEvent> Decide(Update update, UpdateViewer who) =>
-            update
-                .Redact(who, redaction, texts, reason.Hash, Clock.Now(), pictures, origins, attached)
-                .Unless(IsOutdated(update) ? UpdateRefusals.WrittenMeanwhile : null);
+        var outcome = await Record(
+            command,
+            (it, viewer) => it.Redact(viewer, redaction, context, reason.Hash, Clock.Now()),
+            extras,
+            cancellation
+        );
+        var wasEdited = Journal.Durable.State.Writings != context.Writings;
+        return new(outcome, IsOutdated: wasEdited || outcome.Refusal == UpdateRefusals.WrittenMeanwhile);
     }
 
     private async Task<Outcome<UpdateView>> EraseEarlier(
@@ -74,10 +74,10 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var who = await ViewerOf(command.By, cancellation);
+        var viewer = await ViewerOf(command.By, cancellation);
         var outcome = await RecordAndErase(
             command,
-            it => decide(it, who).Then(_ => it.CheckErasure(who, revision)),
+            it => decide(it, viewer).Then(_ => it.CheckErasure(viewer, revision)),
             Plan,
             it => (it.Writings, it.State, it.Redactions.Length),
             cancellation
@@ -157,10 +157,10 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var who = await ViewerOf(command.By, cancellation);
+        var viewer = await ViewerOf(command.By, cancellation);
         var outcome = await RecordAndErase(
             command,
-            it => it.CorrectReason(who, reason.Body, reason.Hash),
+            it => it.CorrectReason(viewer, reason.Body, reason.Hash),
             (before, events) =>
                 Task.FromResult(
                     new ErasurePlan<UpdateEvent>(

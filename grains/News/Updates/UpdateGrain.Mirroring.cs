@@ -54,15 +54,12 @@ internal sealed partial class UpdateGrain
         }
 
         var identity = WrittenText.Salted(externalId);
-        ExternalIdAssigned assigned = new(identity.Hash) { Alias = derived, Locked = !past.AcceptsMirror };
+        var extras = AppendExtras.Silent with { Texts = [identity] };
         Command command = new(by, $"{Id}:assign:{Guid.CreateVersion7()}", Fingerprint: "");
         var outcome = await Record(
             command,
-            it => past.IsBehind(it) ? UpdateRefusals.WrittenMeanwhile : assigned,
-            AppendExtras.Silent with
-            {
-                Texts = [identity],
-            },
+            it => it.AssignExternalId(past, identity.Hash, derived),
+            extras,
             cancellation
         );
         if (!outcome.Succeeded)
@@ -79,9 +76,9 @@ internal sealed partial class UpdateGrain
     {
         await Journal.Settled(cancellation);
         var past = await lookup.History(Id, cancellation);
-        if (!past.AcceptsExport)
+        if (Update.CheckExport(past) is { } refusal)
         {
-            return UpdateRefusals.WrittenMeanwhile;
+            return refusal;
         }
 
         return (await TryFollow(command, change, past, PostWriter.Export, cancellation)).Outcome;
@@ -103,20 +100,20 @@ internal sealed partial class UpdateGrain
     }
 
     public Task<Outcome<UpdateView>> MergeCopy(Command command, UpdateId into, CancellationToken cancellation) =>
-        Record(command, (it, who) => it.MergeCopy(who, into, Clock.Now()), AppendExtras.Silent, cancellation);
+        Record(command, (it, viewer) => it.MergeCopy(viewer, into, Clock.Now()), AppendExtras.Silent, cancellation);
 
     public async Task<Outcome<ExternalUpdate>> GetExternal(Caller by, CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);
         ForgetIfUnknown();
         var durable = Journal.Durable;
-        return durable.State.CheckMirroring(by) is { } refusal
-            ? refusal
-            : new ExternalUpdate(
-                await history.View(Id, durable, by, cancellation),
-                durable.State.IsLocked,
-                Result: null
-            );
+        if (durable.State.CheckMirroring(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var view = await history.View(Id, durable, by, cancellation);
+        return new ExternalUpdate(view, durable.State.IsLocked, Result: null);
     }
 
     public Task<Outcome<UpdateView>> WithdrawAtSource(Command command, CancellationToken cancellation)
@@ -125,7 +122,7 @@ internal sealed partial class UpdateGrain
         var extras = AppendExtras.Silent with { Texts = [reason] };
         return Record(
             command,
-            (it, who) => it.WithdrawAtSource(who.By, reason.Hash, Clock.Now()),
+            (it, viewer) => it.WithdrawAtSource(viewer.By, reason.Hash, Clock.Now()),
             extras,
             cancellation
         );
@@ -145,9 +142,9 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        if (post.Draft.Publish && !command.By.MayPublishUpdates())
+        if (Update.CheckPublishingScope(command.By, post.Draft) is { } refusal)
         {
-            return UpdateRefusals.PublishOutOfScope;
+            return refusal;
         }
 
         var created = await Create(
@@ -177,12 +174,8 @@ internal sealed partial class UpdateGrain
         if (before.Ignores(post) || before.Ignores(sent) || !past.AcceptsMirror || isHeldBack)
         {
             // Nothing is recorded, because even the request's fingerprint would be a digest of erased content.
-            return (await GetExternal(command.By, cancellation)).Select(update =>
-                update with
-                {
-                    Result = MirrorResult.Ignored,
-                }
-            );
+            var current = await GetExternal(command.By, cancellation);
+            return current.Select(it => it with { Result = MirrorResult.Ignored });
         }
 
         var (revised, isOutdated) = await TryFollow(

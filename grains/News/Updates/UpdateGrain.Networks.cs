@@ -23,13 +23,11 @@ internal sealed partial class UpdateGrain
         Task<Outcome<Versioned<Update>>> Remove(StoredText reason)
         {
             var withdrawal = WrittenText.Of("", WithoutNetwork);
+            var extras = AppendExtras.Silent with { Texts = [withdrawal, reason] };
             return Record(
                 command,
                 it => it.RemoveNetwork(new(removal.Network, reason.Hash), new(withdrawal.Hash, Clock.Now())),
-                AppendExtras.Silent with
-                {
-                    Texts = [withdrawal, reason],
-                },
+                extras,
                 cancellation
             );
         }
@@ -41,7 +39,7 @@ internal sealed partial class UpdateGrain
         ImmutableArray<string> hashes = [.. reasons.Select(it => it.Hash)];
         var outcome = await Record(
             command,
-            (it, who) => it.AcknowledgeRemoval(who, hashes, Clock.Now()),
+            (it, viewer) => it.AcknowledgeRemoval(viewer, hashes, Clock.Now()),
             ErasedTexts.Of(Journal.Stream, hashes),
             cancellation
         );

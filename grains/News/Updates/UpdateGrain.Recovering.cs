@@ -61,20 +61,20 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var (said, texts) = UpdateTexts.Of(
+        var (content, texts) = UpdateTexts.Of(
             new([new("nb", ErasedTexts.Untitled, Body: "")], Topics: [], Tags: [], Networks: [])
         );
         var identity = externalId is null ? null : WrittenText.Salted(externalId);
-        var facts = await lookup.Facts(owner, [owner], networks: [], cancellation);
-        if (facts.NotCentres.Contains(owner))
+        var context = await lookup.Facts(owner, [owner], networks: [], cancellation);
+        if (context.NotCentres.Contains(owner))
         {
             return;
         }
 
-        UpdateDrafted drafted = new(owner, said, FirstPublished: null, Clock.Now())
+        UpdateDrafted drafted = new(owner, content, FirstPublished: null, Clock.Now())
         {
-            Imported = source is { } id ? new(id, LinkHash: null, said.Texts[0]) : null,
-            OfMember = facts.IsOfMember ? true : null,
+            Imported = source is { } id ? new(id, LinkHash: null, content.Texts[0]) : null,
+            OfMember = context.IsOfMember ? true : null,
         };
         ImmutableArray<UpdateEvent> events = [drafted, .. Update.Identify(identity?.Hash).Events, ending];
         texts = reason is null ? texts : texts.Add(reason);

@@ -12,35 +12,34 @@ internal sealed partial class UpdateGrain
     private const string NotRestored = "Utkastet ble slettet, og ingen hentet det tilbake.";
 
     public Task<Outcome<UpdateView>> Delete(Command command, CancellationToken cancellation) =>
-        Record(command, (it, who) => it.Delete(who, Clock.Now()), AppendExtras.None, cancellation);
+        Record(command, (it, viewer) => it.Delete(viewer, Clock.Now()), AppendExtras.None, cancellation);
 
     public Task<Outcome<UpdateView>> Restore(Command command, CancellationToken cancellation) =>
-        Record(command, (it, who) => it.Restore(who), AppendExtras.None, cancellation);
+        Record(command, (it, viewer) => it.Restore(viewer), AppendExtras.None, cancellation);
 
     public async Task<Outcome<DeletedUpdate>> GetDeleted(Caller by, CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);
         ForgetIfUnknown();
         var durable = Journal.Durable;
-        return
-            durable.State is { State: UpdateState.Deleted, EraseAt: { } at } update
-            && by.MayReadFor(update.Owner)
-            && by.MayReadUpdates()
-            ? new DeletedUpdate(await history.View(Id, durable, by, cancellation), at)
-            : UpdateRefusals.NotFound;
+        if (durable.State.CheckReadingDeleted(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var view = await history.View(Id, durable, by, cancellation);
+        return new DeletedUpdate(view, durable.State.EraseAt!.Value);
     }
 
     /// <summary>Withdraws the update before its texts are erased, also if it is a deleted draft.</summary>
     private Task<Outcome<UpdateView>> Discard(Command command, string reason, CancellationToken cancellation)
     {
         var stored = WrittenText.Of("", reason);
+        var extras = AppendExtras.None with { Texts = [stored] };
         return Record(
             command,
-            (it, who) => it.Discard(who, reason, stored.Hash, Clock.Now()),
-            AppendExtras.None with
-            {
-                Texts = [stored],
-            },
+            (it, viewer) => it.Discard(viewer, reason, stored.Hash, Clock.Now()),
+            extras,
             cancellation
         );
     }
@@ -48,14 +47,12 @@ internal sealed partial class UpdateGrain
     private async Task EraseDeleted(Update update, CancellationToken cancellation)
     {
         var stored = WrittenText.Of("", NotRestored);
+        var extras = AppendExtras.None with { Texts = [stored] };
         Command command = new(update.SystemEditor, $"{Id}@{update.EraseAt:O}", "") { IsExpiry = true };
         var outcome = await Record(
             command,
-            (now, _) => now.DiscardWhenDue(NotRestored, stored.Hash, Clock.Now()),
-            AppendExtras.None with
-            {
-                Texts = [stored],
-            },
+            (it, _) => it.DiscardWhenDue(NotRestored, stored.Hash, Clock.Now()),
+            extras,
             cancellation
         );
         if (outcome is { Succeeded: true, Value.State: UpdateState.Withdrawn })

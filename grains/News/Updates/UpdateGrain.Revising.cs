@@ -29,10 +29,11 @@ internal sealed partial class UpdateGrain
         var outcome = change.ErasesEarlier
             ? await EraseEarlier(command, Decide, revision.Content.Texts, revision: null, cancellation)
             : await Record(command, Decide, ExtrasOf(revision), cancellation);
-        await revision.AltTexts.Announce(outcome.Succeeded);
+        await revision.Context.AltTexts.Announce(outcome.Succeeded);
         return outcome.OutdatedIf(UpdateRefusals.WrittenMeanwhile);
 
-        Decision<UpdateEvent> Decide(Update update, UpdateViewer who) => revision.Decide(update, who, Clock.Now());
+        Decision<UpdateEvent> Decide(Update update, UpdateViewer viewer) =>
+            revision.Decide(update, viewer, Clock.Now());
     }
 
     private async Task<RevisionDecision> PrepareRevision(
@@ -55,15 +56,16 @@ internal sealed partial class UpdateGrain
         var invited = change.AskAgain.AddRange(change.Invite ?? []);
         var mayPublish = change.Then is not null || post is not null;
         var altTexts = change.AltTexts.AddRange(AltTextChange.Of(content.After.Picture, change.PictureAlt));
-        return new(before, content, context)
+        var centres = mayPublish ? invited.Add(before.Owner) : invited;
+        var replaced = erasesOnlyFiles
+            ? await history.ReplacedBy(content.ApplyTo(before.Said), fileReplaced.Hash, cancellation)
+            : null;
+        context = context with
         {
-            Post = post,
-            Replaced = erasesOnlyFiles
-                ? await history.ReplacedBy(content.ApplyTo(before.Said), fileReplaced.Hash, cancellation)
-                : null,
-            Closed = await GrainFactory.ClosedAmong(mayPublish ? invited.Add(before.Owner) : invited, by, cancellation),
+            ClosedCentres = await GrainFactory.ClosedAmong(centres, by, cancellation),
             AltTexts = await AltTextChange.Find(GrainFactory, by, altTexts, cancellation),
         };
+        return new(before, content, context) { Post = post, Replaced = replaced };
     }
 
     private AppendExtras ExtrasOf(RevisionDecision revision)

@@ -13,8 +13,11 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Updates;
 
-/// <summary>Reentrant, so that commands that arrive during a commit join the next one. Each decision is one synchronous step on immutable state.</summary>
-/// <remarks>There are far more updates than other grains, and most are used once, so they leave the memory early.</remarks>
+/// <summary>Holds an update: its revisions, its publication, and the consents of its co-publishers.</summary>
+/// <remarks>
+/// Reentrant, so that commands that arrive during a commit join the next one. Each decision is one synchronous step on immutable state.
+/// There are far more updates than other grains, and most are used once, so they leave the memory early.
+/// </remarks>
 [GrainType("update"), Reentrant, OnOldestSilo, CollectionAgeLimit(Minutes = 1.1)]
 internal sealed partial class UpdateGrain(
     IJournal<Update, UpdateEvent> journal,
@@ -44,9 +47,9 @@ internal sealed partial class UpdateGrain(
     public async Task<Outcome<UpdateView>> Get(Caller by, CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);
-        var who = await ViewerOf(by, cancellation);
+        var viewer = await ViewerOf(by, cancellation);
         var durable = Journal.Durable;
-        return Hidden(who) is { } hidden ? hidden : await history.View(Id, durable, by, cancellation);
+        return Hidden(viewer) is { } hidden ? hidden : await history.View(Id, durable, by, cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<RevisionSummary>>> Revisions(
@@ -63,7 +66,7 @@ internal sealed partial class UpdateGrain(
         }
 
         var lastHidden = Journal.Durable.State.OldestRevisionFor(by) - 1;
-        return HasNoTextsFor(by)
+        return Journal.Durable.State.HasNoTextsFor(by)
             ? ImmutableArray<RevisionSummary>.Empty
             : await history.Revisions(by, Math.Max(after, lastHidden), limit, cancellation);
     }
@@ -76,7 +79,7 @@ internal sealed partial class UpdateGrain(
             return hidden;
         }
 
-        if (HasNoTextsFor(by) || number < Journal.Durable.State.OldestRevisionFor(by))
+        if (!Journal.Durable.State.ShowsRevision(by, number))
         {
             return UpdateRefusals.NoRevision;
         }
@@ -87,32 +90,32 @@ internal sealed partial class UpdateGrain(
     public async Task<Outcome<UpdateView>> Publish(Command command, CancellationToken cancellation)
     {
         // Networks that a concurrent change adds are checked by that change.
-        var facts = await lookup.Facts(
-            Journal.Durable.State.Owner,
-            [],
-            Journal.Durable.State.Said.Networks,
-            cancellation
-        );
-        return await UnlessClosed(
+        var before = Journal.Durable.State;
+        var context = await lookup.Facts(before.Owner, centres: [], before.Said.Networks, cancellation) with
+        {
+            ClosedCentres = await OwnerIfClosed(command.By, cancellation),
+        };
+        return await Record(
             command,
-            [Journal.Durable.State.Owner],
-            (it, who) => it.Publish(who, facts, Clock.Now()),
+            (it, viewer) => it.Publish(viewer, context, Clock.Now()),
             AppendExtras.None,
             cancellation
         );
     }
 
-    public Task<Outcome<UpdateView>> Schedule(Command command, Moment at, CancellationToken cancellation) =>
-        UnlessClosed(
+    public async Task<Outcome<UpdateView>> Schedule(Command command, Moment at, CancellationToken cancellation)
+    {
+        var context = UpdateContext.None with { ClosedCentres = await OwnerIfClosed(command.By, cancellation) };
+        return await Record(
             command,
-            [Journal.Durable.State.Owner],
-            (it, who) => it.Schedule(who, at, Clock.Now()),
+            (it, viewer) => it.Schedule(viewer, at, context, Clock.Now()),
             AppendExtras.None,
             cancellation
         );
+    }
 
     public Task<Outcome<UpdateView>> Unschedule(Command command, CancellationToken cancellation) =>
-        Record(command, (it, who) => it.Unschedule(who), AppendExtras.None, cancellation);
+        Record(command, (it, viewer) => it.Unschedule(viewer), AppendExtras.None, cancellation);
 
     protected override async Task HandleDue(CancellationToken cancellation)
     {
@@ -123,9 +126,9 @@ internal sealed partial class UpdateGrain(
             return;
         }
 
-        var facts = await lookup.Facts(update.Owner, [], update.Said.Networks, cancellation);
+        var context = await lookup.Facts(update.Owner, [], update.Said.Networks, cancellation);
         Command command = new(update.SystemEditor, $"{Id}@{update.PublishAt:O}", "");
-        await Record(command, (now, _) => now.PublishAsScheduled(facts, Clock.Now()), AppendExtras.None, cancellation);
+        await Record(command, (it, _) => it.PublishAsScheduled(context, Clock.Now()), AppendExtras.None, cancellation);
     }
 
     protected override Task<Outcome<Versioned<Update>>> Append(
@@ -144,17 +147,18 @@ internal sealed partial class UpdateGrain(
     public Task<Outcome<UpdateView>> Withdraw(Command command, string reason, CancellationToken cancellation)
     {
         var stored = WrittenText.Of("", reason);
-        return Journal.Durable.State.State == UpdateState.Withdrawn
-            ? CorrectReason(command, stored, cancellation)
-            : Record(
-                command,
-                (it, who) => it.Withdraw(who, reason, stored.Hash, Clock.Now()),
-                AppendExtras.None with
-                {
-                    Texts = [stored],
-                },
-                cancellation
-            );
+        if (Journal.Durable.State.State == UpdateState.Withdrawn)
+        {
+            return CorrectReason(command, stored, cancellation);
+        }
+
+        var extras = AppendExtras.None with { Texts = [stored] };
+        return Record(
+            command,
+            (it, viewer) => it.Withdraw(viewer, reason, stored.Hash, Clock.Now()),
+            extras,
+            cancellation
+        );
     }
 
     public async Task<Outcome<UpdateView>> Redact(
@@ -181,15 +185,8 @@ internal sealed partial class UpdateGrain(
         // Before the texts: a deleted draft is due until these are gone, so a crash leaves no comment behind.
         if (outcome.Succeeded && !(await history.CommentsOf(null, cancellation)).IsEmpty)
         {
-            outcome = await RedactComments(
-                command with
-                {
-                    Id = $"{command.Id}:comments",
-                    Expected = null,
-                },
-                (OrganisationId?)null,
-                cancellation
-            );
+            var step = command with { Id = $"{command.Id}:comments", Expected = null };
+            outcome = await RedactComments(step, (OrganisationId?)null, cancellation);
         }
 
         if (outcome.Succeeded)
@@ -199,11 +196,8 @@ internal sealed partial class UpdateGrain(
                 .Erase(command with { Id = $"{command.Id}:recommendations", Expected = null }, cancellation);
         }
 
-        for (
-            var revision = outcome.Succeeded ? outcome.Value.Revision : 0;
-            outcome.Succeeded && revision > 0;
-            revision--
-        )
+        var lastRevision = outcome.Succeeded ? outcome.Value.Revision : 0;
+        for (var revision = lastRevision; outcome.Succeeded && revision > 0; revision--)
         {
             var step = command with
             {
@@ -219,14 +213,14 @@ internal sealed partial class UpdateGrain(
     public async Task<Outcome<UpdateView>> Import(Command command, ImportedNews news, CancellationToken cancellation)
     {
         await KeepRemoved(news.Owner, [news.Text], news.Source, externalId: null, cancellation);
-        var (said, stored) = UpdateTexts.Of(
+        var (hashes, stored) = UpdateTexts.Of(
             new([news.Text], Topics: [], Tags: [], Networks: [], Picture: news.Picture) { Media = news.Media }
         );
         var link = news.Link is null ? null : WrittenText.Of("", news.Link);
-        ImportedFrom from = new(news.Source, link?.Hash, said.Texts[0]);
+        ImportedFrom from = new(news.Source, link?.Hash, hashes.Texts[0]);
         return await Record(
             command,
-            (it, _) => it.Import(news, from, said, Clock.Now()),
+            (it, _) => it.Import(news, from, hashes, Clock.Now()),
             new([.. stored, .. link is null ? [] : ImmutableArray.Create(link)], [], RememberNothing: true),
             cancellation
         );
@@ -240,7 +234,7 @@ internal sealed partial class UpdateGrain(
             twin is { State: UpdateState.Published, Imported: null } && twin.Centres.Any(it => it.Id == owner);
         return await Record(
             command,
-            (it, who) => it.Merge(who, into, isOfTheCentre, Clock.Now()),
+            (it, viewer) => it.Merge(viewer, into, isOfTheCentre, Clock.Now()),
             AppendExtras.None,
             cancellation
         );
@@ -249,15 +243,11 @@ internal sealed partial class UpdateGrain(
     /// <summary>Feeds change in the same transaction, so there are no messages to deliver.</summary>
     public Task<bool> Tell(CancellationToken cancellation) => Task.FromResult(true);
 
-    private Refusal? Hidden(UpdateViewer who)
+    private Refusal? Hidden(UpdateViewer viewer)
     {
         ForgetIfUnknown();
-        return Journal.Durable.State.Hidden(who);
+        return Journal.Durable.State.Hidden(viewer);
     }
-
-    /// <summary>True for a merged update, whose texts only its own centre still sees.</summary>
-    private bool HasNoTextsFor(Caller by) =>
-        Journal.Durable.State is { State: UpdateState.Merged } update && !update.Concerns(by);
 
     /// <summary>Looks up the caller's relation to the update, again if the update changed meanwhile, because its audience may have changed.</summary>
     private async Task<UpdateViewer> ViewerOf(Caller by, CancellationToken cancellation)
@@ -266,30 +256,16 @@ internal sealed partial class UpdateGrain(
         while (true)
         {
             var update = Journal.Durable.State;
-            var who = await lookup.ViewerOf(update, by, cancellation);
+            var viewer = await lookup.ViewerOf(update, by, cancellation);
             if (ReferenceEquals(update, Journal.Durable.State))
             {
-                return who;
+                return viewer;
             }
         }
     }
 
-    private async Task<Outcome<UpdateView>> UnlessClosed(
-        Command command,
-        ImmutableArray<OrganisationId> named,
-        Func<Update, UpdateViewer, Decision<UpdateEvent>> decide,
-        AppendExtras extras,
-        CancellationToken cancellation
-    )
-    {
-        var closed = await GrainFactory.ClosedAmong(named, command.By, cancellation);
-        return await Record(
-            command,
-            (it, who) => decide(it, who).UnlessClosed(closed, it.Joining),
-            extras,
-            cancellation
-        );
-    }
+    private Task<ImmutableArray<OrganisationId>> OwnerIfClosed(Caller by, CancellationToken cancellation) =>
+        GrainFactory.ClosedAmong([Journal.Durable.State.Owner], by, cancellation);
 
     private async Task<Outcome<UpdateView>> Record(
         Command command,
@@ -298,19 +274,22 @@ internal sealed partial class UpdateGrain(
         CancellationToken cancellation
     )
     {
-        var who = await ViewerOf(command.By, cancellation);
-        return await View(command, await Record(command, it => decide(it, who), extras, cancellation), cancellation);
+        var viewer = await ViewerOf(command.By, cancellation);
+        var outcome = await Record(command, it => decide(it, viewer), extras, cancellation);
+        return await View(command, outcome, cancellation);
     }
 
     private async Task<Outcome<UpdateView>> View(
         Command command,
         Outcome<Versioned<Update>> outcome,
         CancellationToken cancellation
-    ) =>
-        outcome is { Refusal: { Kind: RefusalKind.Stale } stale } && command.Expected is > 0 and { } known
-            ? stale with
-            {
-                Since = await history.ChangesSince(known, cancellation),
-            }
-            : await outcome.Then(it => history.View(Id, it, command.By, cancellation));
+    )
+    {
+        if (outcome is { Refusal: { Kind: RefusalKind.Stale } stale } && command.Expected is > 0 and { } known)
+        {
+            return stale with { Since = await history.ChangesSince(known, cancellation) };
+        }
+
+        return await outcome.Then(it => history.View(Id, it, command.By, cancellation));
+    }
 }

@@ -90,16 +90,15 @@ internal sealed class UpdateHistory(
     /// All texts that a revision ever had in these languages, or in all, including edits before its publication; its pictures and files, where no language is
     /// left and no later revision shows them; and the number of edits.
     /// </summary>
-    public async Task<(
-        ImmutableArray<TextHash> Texts,
-        ImmutableArray<PictureId> Pictures,
-        ReplacedAttachments Attached,
-        int Writings
-    )> TextsOf(int revision, ImmutableArray<string> languages, CancellationToken cancellation)
+    public async Task<RedactionContext> TextsOf(
+        int revision,
+        ImmutableArray<string> languages,
+        CancellationToken cancellation
+    )
     {
-        List<TextHash> said = [];
-        HashSet<string> left = [],
-            attached = [];
+        List<TextHash> texts = [];
+        var keepsLanguage = false;
+        HashSet<string> attached = [];
         HashSet<PictureId> pictures = [];
         HashSet<FileId> files = [];
         var writings = 0;
@@ -108,16 +107,8 @@ internal sealed class UpdateHistory(
             writings = state.Writings;
             if (state.Revision == revision)
             {
-                said.AddRange(state.Said.Texts.Where(it => languages.IsEmpty || languages.Contains(it.Language)));
-                left.UnionWith(
-                    languages.IsEmpty
-                        ? []
-                        : state
-                            .Said.Texts.Where(it =>
-                                !languages.Contains(it.Language) && !journal.Durable.State.IsRedacted(it.Hash)
-                            )
-                            .Select(it => it.Language)
-                );
+                texts.AddRange(state.Said.Texts.Where(IsRequested));
+                keepsLanguage |= state.Said.Texts.Any(IsKept);
                 pictures.UnionWith(state.Said.PictureIds());
                 attached.UnionWith(state.Said.CaptionHashes());
                 attached.UnionWith(state.Said.Attached is { } names ? [names] : []);
@@ -132,12 +123,22 @@ internal sealed class UpdateHistory(
             }
         }
 
-        return (
-            [.. said.Distinct()],
-            left.Count == 0 ? [.. pictures] : [],
-            left.Count == 0 ? new([.. attached], [.. files], "") : new(Attached: [], Files: [], ""),
-            writings
-        );
+        RedactionContext context = new([.. texts.Distinct()], writings);
+        if (keepsLanguage)
+        {
+            return context;
+        }
+
+        return context with
+        {
+            Pictures = [.. pictures],
+            Attached = [.. attached],
+            Files = [.. files],
+        };
+
+        bool IsRequested(TextHash text) => languages.IsEmpty || languages.Contains(text.Language);
+
+        bool IsKept(TextHash text) => !IsRequested(text) && !journal.Durable.State.IsRedacted(text.Hash);
     }
 
     /// <summary>The files that the update ever had, with their names, except those of a content; and the number of edits. Without erased ones.</summary>
@@ -205,12 +206,12 @@ internal sealed class UpdateHistory(
             if (state.Writings == writing)
             {
                 var content = await ReadableTexts().Content(journal.Stream, state.Said, cancellation);
-                return content.Files.IsEmpty
-                    ? content with
-                    {
-                        Files = await FilesAfterErasure(state.Said, cancellation),
-                    }
-                    : content;
+                if (content.Files.IsEmpty)
+                {
+                    return content with { Files = await FilesAfterErasure(state.Said, cancellation) };
+                }
+
+                return content;
             }
         }
 

@@ -32,20 +32,20 @@ internal static class UpdateLabels
     public static Criterion For(Criterion criterion) =>
         criterion.Kind == Criterion.OfKind ? criterion with { Kind = "material" } : criterion;
 
-    public static IEnumerable<Statement> Rows(AppliedEvent<Update, UpdateEvent> happened)
+    public static IEnumerable<Statement> Rows(AppliedEvent<Update, UpdateEvent> applied)
     {
-        var id = happened.Id;
-        var before = happened.Before;
-        var after = happened.After;
-        var was = LabelsOf(before);
-        var now = LabelsOf(after);
+        var id = applied.Id;
+        var before = applied.Before;
+        var after = applied.After;
+        var oldLabels = LabelsOf(before);
+        var newLabels = LabelsOf(after);
         var wasPublished = before.State == UpdateState.Published;
         if (before.State != UpdateState.Unknown && before.Dated != after.Dated)
         {
             yield return Statement.Of($"UPDATE update_label SET dated = {after.Dated} WHERE update_id = {id}");
         }
 
-        foreach (var (kind, value) in was.Except(now))
+        foreach (var (kind, value) in oldLabels.Except(newLabels))
         {
             yield return Statement.Of(
                 $"DELETE FROM update_label WHERE update_id = {id} AND kind = {kind} AND value = {value}"
@@ -58,8 +58,8 @@ internal static class UpdateLabels
             }
         }
 
-        var since = wasPublished ? happened.At.UtcTicks : 0;
-        foreach (var (kind, value) in now.Except(was))
+        var since = wasPublished ? applied.At.UtcTicks : 0;
+        foreach (var (kind, value) in newLabels.Except(oldLabels))
         {
             yield return Statement.Of(
                 $"INSERT INTO update_label (kind, value, dated, update_id, since) VALUES ({kind}, {value}, {after.Dated}, {id}, {since})"
@@ -67,50 +67,49 @@ internal static class UpdateLabels
         }
     }
 
-    private static HashSet<(string Kind, string Value)> LabelsOf(Update of) =>
-        of.State switch
+    private static HashSet<(string Kind, string Value)> LabelsOf(Update update) =>
+        update.State switch
         {
             UpdateState.Unknown => [],
-            UpdateState.Deleted => [.. LabelsForStaff(of)],
-            _ => [.. LabelsForStaff(of), .. LabelsForAll(of)],
+            UpdateState.Deleted => [.. LabelsForStaff(update)],
+            _ => [.. LabelsForStaff(update), .. LabelsForAll(update)],
         };
 
     /// <summary>The centres whose staff have the update in their list.</summary>
-    private static IEnumerable<(string Kind, string Value)> LabelsForStaff(Update of) =>
-        of.State == UpdateState.Merged
-            ? []
-            :
-            [
-                ("desk", of.Owner.Value),
-                .. of.State == UpdateState.Published ? of.Accepted.Select(it => ("desk", it.Value)) : [],
-            ];
+    private static IEnumerable<(string Kind, string Value)> LabelsForStaff(Update update) =>
+        update.State switch
+        {
+            UpdateState.Merged => [],
+            UpdateState.Published => update.Accepted.Prepend(update.Owner).Select(it => ("desk", it.Value)),
+            _ => [("desk", update.Owner.Value)],
+        };
 
-    private static IEnumerable<(string Kind, string Value)> LabelsForAll(Update of) =>
+    private static IEnumerable<(string Kind, string Value)> LabelsForAll(Update update) =>
         [
-            .. of.Centres.Select(it => (Criterion.Centre, it.Value)),
-            .. of.Members.Select(it => (Criterion.Member, it.Value)),
-            .. of.Centres.Skip(1).Take(1).Select(_ => (Joint, "")),
-            ("party", of.Owner.Value),
-            .. of.Others.Select(it => ("party", it.Id.Value)),
-            .. of.State is UpdateState.Inviting or UpdateState.Published
-                ? of.Others.Where(it => it.Consent == ConsentState.Invited).Select(it => ("asked", it.Id.Value))
+            .. update.Centres.Select(it => (Criterion.Centre, it.Value)),
+            .. update.Members.Select(it => (Criterion.Member, it.Value)),
+            .. update.Centres.Skip(1).Take(1).Select(_ => (Joint, "")),
+            ("party", update.Owner.Value),
+            .. update.Others.Select(it => ("party", it.Id.Value)),
+            .. update.State is UpdateState.Inviting or UpdateState.Published
+                ? update.Others.Where(it => it.Consent == ConsentState.Invited).Select(it => ("asked", it.Id.Value))
                 : [],
-            .. of.Unread.Select(it => ("unread", it.Value)),
-            .. of.Said.Topics.Select(it => ("topic", it)),
-            .. of.Said.Material is { } material ? LabelsOf(material, of) : [],
-            .. SuggestedTag.PeopleIn(of.Said.Tags).Select(it => (Criterion.ForWhom, it.Word())),
-            .. of.Said.Tags.Select(it => ("tag", SuggestedTag.KeyOf(it))),
-            .. of.Said.Networks.Select(it => ("network", it.Value)),
+            .. update.Unread.Select(it => ("unread", it.Value)),
+            .. update.Said.Topics.Select(it => ("topic", it)),
+            .. update.Said.Material is { } material ? LabelsOf(material, update) : [],
+            .. SuggestedTag.PeopleIn(update.Said.Tags).Select(it => (Criterion.ForWhom, it.Word())),
+            .. update.Said.Tags.Select(it => ("tag", SuggestedTag.KeyOf(it))),
+            .. update.Said.Networks.Select(it => ("network", it.Value)),
         ];
 
     /// <summary>The labels of materials, which have a list of their own. Those for nobody in particular are for everybody.</summary>
-    private static IEnumerable<(string Kind, string Value)> LabelsOf(Material material, Update of) =>
+    private static IEnumerable<(string Kind, string Value)> LabelsOf(Material material, Update update) =>
         [
             ("material", AnyMaterial),
             ("material", material.Kind.Word()),
             .. (material.ForWhom.IsEmpty ? [.. Enum.GetValues<ForWhom>()] : material.ForWhom).Select(it =>
                 (Criterion.ForWhom, it.Word())
             ),
-            .. of.Readable.Select(it => ("language", it.Language)),
+            .. update.Readable.Select(it => ("language", it.Language)),
         ];
 }

@@ -173,10 +173,10 @@ internal sealed class UpdateListQuery
             return;
         }
 
-        var (isInvited, isOwner) =
-            by.Organisation is { } organisation && _where.Value(organisation.Value) is var own
-                ? ($"i.value = {own}", $"u.owner = {own}")
-                : ("1 = 1", "1 = 1"); // operators may do it for every centre
+        // An operator has no organisation, and acts for every centre.
+        var own = by.Organisation is { } organisation ? _where.Value(organisation.Value) : null;
+        var isInvited = own is null ? "1 = 1" : $"i.value = {own}";
+        var isOwner = own is null ? "1 = 1" : $"u.owner = {own}";
         List<string> readable = [$"({Public})"];
         if (by.MayReadInvitations())
         {

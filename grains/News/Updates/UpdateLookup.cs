@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
+using NetworkBackend.Centres;
 using NetworkBackend.Files;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
@@ -35,8 +36,25 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
         {
             IsOfMember = !members.IsEmpty,
             IsForCentresOnly = byPosting.Contains(Posting.CentresOnly),
-            Closed = [.. byPosting[Posting.Closed]],
-            Foreign = [.. byPosting[Posting.NotAMember]],
+            ClosedNetworks = [.. byPosting[Posting.Closed]],
+            ForeignNetworks = [.. byPosting[Posting.NotAMember]],
+        };
+    }
+
+    /// <summary>Looks up everything that a draft names. Its content has those of its files that were found.</summary>
+    public async Task<UpdateContext> FactsFor(Caller by, UpdateDraft draft, CancellationToken cancellation)
+    {
+        var content = draft.Content;
+        ImmutableArray<OrganisationId> centres = [draft.Owner, .. draft.Invite];
+        var pictures = content.Pictures.Select(it => it.Id);
+        var altTexts = draft.AltTexts.AddRange(AltTextChange.Of(content.Picture, draft.PictureAlt));
+        return await Facts(draft.Owner, centres, content.Networks, cancellation) with
+        {
+            LacksMember = await LacksMember(draft.InviteMembers, cancellation),
+            LacksPicture = await MissingPictures(draft.Owner, pictures, cancellation) is not [],
+            LacksFile = content.Files.Length < draft.Files.Distinct().Count(),
+            AltTexts = await AltTextChange.Find(grains, by, altTexts, cancellation),
+            ClosedCentres = await grains.ClosedAmong(centres, by, cancellation),
         };
     }
 

@@ -13,6 +13,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Updates;
 
+/// <summary>Lists updates from the read model.</summary>
 [GrainType("update-queries"), StatelessWorker, Reentrant]
 internal sealed class UpdateQueries(IReadModel readModel, Selector selector, AnnouncementSources sources)
     : Grain,

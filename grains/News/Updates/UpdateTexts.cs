@@ -70,15 +70,15 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
     /// <summary>The differences between two contents, by language. All is new in a language that was not there.</summary>
     public static ImmutableArray<TextChange> Changes(UpdateContent before, UpdateContent after)
     {
-        var was = before.Texts.ToDictionary(it => it.Language);
+        var earlier = before.Texts.ToDictionary(it => it.Language);
         return
         [
-            .. from it in after.Texts
-            let old = was.GetValueOrDefault(it.Language)
-            where old != it
+            .. from text in after.Texts
+            let old = earlier.GetValueOrDefault(text.Language)
+            where old != text
             select new TextChange(
-                it.Language,
-                Difference.Runs(old is null ? "" : $"{old.Title}\n\n{old.Body}", $"{it.Title}\n\n{it.Body}")
+                text.Language,
+                Difference.Runs(old is null ? "" : $"{old.Title}\n\n{old.Body}", $"{text.Title}\n\n{text.Body}")
             ),
         ];
     }

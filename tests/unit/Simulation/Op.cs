@@ -47,7 +47,9 @@ internal sealed record Op(string Name, Caller By, Func<Update, DateTimeOffset, D
     public static Op Withdraw(Caller by) => new("withdraw", by, (it, now) => it.Withdraw(by, "feil", "hash", now));
 
     public static Op Answer(Caller by, OrganisationId centre, ConsentAnswer answer) =>
-        new($"{answer} for {centre}", by, (it, _) => it.Answer(by, centre, answer));
+        new($"{answer} for {centre}", by, (it, _) =>
+            it.Answer(by, new(centre, answer), new(ReadWriting: null, CommentHash: null, ClosedCentres: []))
+        );
 }
 
 /// <summary>What a caller is answered.</summary>

@@ -91,14 +91,14 @@ internal sealed class ArchivedEntries(
             [.. state.Said.Texts.Select(it => it.Hash), .. new[] { state.Imported?.LinkHash }.OfType<string>()],
             cancellation
         );
-        ImmutableArray<SyndicatedText> said =
+        ImmutableArray<SyndicatedText> readable =
         [
-            .. from it in state.Said.Texts
-            where texts.ContainsKey(it.Hash)
-            let text = texts[it.Hash]
-            select new SyndicatedText(it.Language, text.Title, text.Summary, text.Body),
+            .. from variant in state.Said.Texts
+            where texts.ContainsKey(variant.Hash)
+            let text = texts[variant.Hash]
+            select new SyndicatedText(variant.Language, text.Title, text.Summary, text.Body),
         ];
-        if (said.IsEmpty || state.Published is not { } published)
+        if (readable.IsEmpty || state.Published is not { } published)
         {
             return null;
         }
@@ -108,7 +108,7 @@ internal sealed class ArchivedEntries(
             Place: 0,
             Update: change.Update,
             Revision: state.Revision,
-            Texts: said,
+            Texts: readable,
             Published: published,
             Revised: state.Revised,
             Centres:
@@ -161,7 +161,7 @@ internal sealed class ArchivedEntries(
                 IsThere: !row.Bool("gone") && row.Text("state") == "published",
                 IsGone: row.Bool("gone"),
                 HasReturned: row.Bool("returned"),
-                IsOld: Standing.IsOld(row.Long("stands"), row.Long("place")),
+                IsOld: FeedSortKey.IsOld(row.Long("stands"), row.Long("place")),
                 At: row.Time("at"),
                 Version: row.Long("version"),
                 Revision: row.Long("revision")

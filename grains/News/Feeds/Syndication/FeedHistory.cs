@@ -38,14 +38,15 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
     }
 
     /// <summary>The version of the feed.</summary>
-    public async Task<long> Version(FeedId feed, CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"SELECT version FROM feed_row WHERE id = {feed.Value}",
-                row => row.Long("version"),
-                cancellation
-            )
-        ).FirstOrDefault();
+    public async Task<long> Version(FeedId feed, CancellationToken cancellation)
+    {
+        var versions = await readModel.Query(
+            $"SELECT version FROM feed_row WHERE id = {feed.Value}",
+            row => row.Long("version"),
+            cancellation
+        );
+        return versions.FirstOrDefault();
+    }
 
     /// <summary>
     /// The version at which an entry of the first parts left the feed after these were complete; 0 for never. These parts no longer show that entry, so
@@ -54,34 +55,34 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
     public async Task<long> Cleared(FeedId feed, long parts, CancellationToken cancellation)
     {
         var end = parts * ISyndicationQueries.ArchiveSize;
-        return (
-            await readModel.Query(
-                $"SELECT seq FROM feed_entry WHERE feed = {feed.Value} AND gone AND seq > {end} AND place <= {end} ORDER BY seq DESC LIMIT 1",
-                row => row.Long("seq"),
-                cancellation
-            )
-        ).FirstOrDefault();
+        var versions = await readModel.Query(
+            $"SELECT seq FROM feed_entry WHERE feed = {feed.Value} AND gone AND seq > {end} AND place <= {end} ORDER BY seq DESC LIMIT 1",
+            row => row.Long("seq"),
+            cancellation
+        );
+        return versions.FirstOrDefault();
     }
 
     /// <summary>The time of the last change in a feed; null if there was none.</summary>
-    public async Task<DateTimeOffset?> Changed(FeedId feed, CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"SELECT at FROM journal WHERE stream = {FeedEntries.Stream(feed)} ORDER BY version DESC LIMIT 1",
-                row => row.TimeOrNull("at"),
-                cancellation
-            )
-        ).FirstOrDefault();
+    public async Task<DateTimeOffset?> Changed(FeedId feed, CancellationToken cancellation)
+    {
+        var times = await readModel.Query(
+            $"SELECT at FROM journal WHERE stream = {FeedEntries.Stream(feed)} ORDER BY version DESC LIMIT 1",
+            row => row.TimeOrNull("at"),
+            cancellation
+        );
+        return times.FirstOrDefault();
+    }
 
     /// <inheritdoc cref="ISyndicationQueries.LastModified"/>
     public async Task<DateTimeOffset?> LastModified(FeedId feed, CancellationToken cancellation)
     {
+        var stream = FeedEntries.Stream(feed);
+
         // Concurrent changes get their times before they commit, so the last one need not have the latest time.
         var times = await readModel.Query(
             $"""
-            SELECT at FROM (SELECT at FROM journal WHERE stream = {FeedEntries.Stream(
-                feed
-            )} ORDER BY version DESC LIMIT 1) own
+            SELECT at FROM (SELECT at FROM journal WHERE stream = {stream} ORDER BY version DESC LIMIT 1) own
             UNION ALL SELECT MAX(at) FROM (SELECT at FROM change ORDER BY seq DESC LIMIT {ConcurrentChanges}) latest
             """,
             row => row.TimeOrNull("at"),

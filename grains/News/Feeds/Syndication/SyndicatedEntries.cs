@@ -57,39 +57,35 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
             return [];
         }
 
-        var rows = (
-            await readModel.Query(
-                Statements.In(
-                    "SELECT id, owner, merged_into, (SELECT m.id FROM member_row m WHERE m.id = owner) AS member FROM update_row WHERE id IN",
-                    gone.Select(it => it.Update.Value)
-                ),
-                row =>
-                    (
-                        Id: new UpdateId(row.Text("id")),
-                        Owner: new OrganisationId(row.Text("owner")),
-                        Into: row.TextOrNull("merged_into"),
-                        IsOfMember: row.TextOrNull("member") is not null
-                    ),
-                cancellation
-            )
-        ).ToDictionary(it => it.Id);
-        var names = await Names(rows.Values.Select(it => it.Owner), cancellation);
-        return
-        [
-            .. gone.Select(it =>
-                rows.TryGetValue(it.Update, out var row)
-                    ? new Tombstone(
-                        it.Update,
-                        it.When,
-                        row.Into is { } into ? new(into) : null,
-                        new(row.Owner, names.GetValueOrDefault(row.Owner, row.Owner.Value))
-                        {
-                            IsMember = row.IsOfMember,
-                        }
-                    )
-                    : new(it.Update, it.When)
+        var found = await readModel.Query(
+            Statements.In(
+                "SELECT id, owner, merged_into, (SELECT m.id FROM member_row m WHERE m.id = owner) AS member FROM update_row WHERE id IN",
+                gone.Select(it => it.Update.Value)
             ),
-        ];
+            row =>
+                (
+                    Id: new UpdateId(row.Text("id")),
+                    Owner: new OrganisationId(row.Text("owner")),
+                    Into: row.TextOrNull("merged_into"),
+                    IsOfMember: row.TextOrNull("member") is not null
+                ),
+            cancellation
+        );
+        var rows = found.ToDictionary(it => it.Id);
+        var names = await Names(rows.Values.Select(it => it.Owner), cancellation);
+        return [.. gone.Select(it => TombstoneOf(it.Update, it.When))];
+
+        Tombstone TombstoneOf(UpdateId update, DateTimeOffset removed)
+        {
+            if (!rows.TryGetValue(update, out var row))
+            {
+                return new(update, removed);
+            }
+
+            var name = names.GetValueOrDefault(row.Owner, row.Owner.Value);
+            SyndicatedParty owner = new(row.Owner, name) { IsMember = row.IsOfMember };
+            return new(update, removed, row.Into is { } into ? new(into) : null, owner);
+        }
     }
 
     /// <summary>The names of organisations. An unknown organisation is represented by its id.</summary>
@@ -99,17 +95,19 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     )
     {
         string[] wanted = [.. ids.Select(it => it.Value).Distinct()];
-        var names =
-            wanted.Length == 0
-                ? []
-                : await readModel.Query(
-                    Statements.In(
-                        "SELECT id, profile FROM (SELECT id, profile FROM centre_row UNION ALL SELECT id, profile FROM member_row) party WHERE id IN",
-                        wanted
-                    ),
-                    row => (Id: row.Text("id"), JournalJson.Read<ProfileName>(row.Text("profile")).Name),
-                    cancellation
-                );
+        if (wanted.Length == 0)
+        {
+            return ImmutableDictionary<OrganisationId, string>.Empty;
+        }
+
+        var names = await readModel.Query(
+            Statements.In(
+                "SELECT id, profile FROM (SELECT id, profile FROM centre_row UNION ALL SELECT id, profile FROM member_row) party WHERE id IN",
+                wanted
+            ),
+            row => (Id: row.Text("id"), JournalJson.Read<ProfileName>(row.Text("profile")).Name),
+            cancellation
+        );
         return names.ToImmutableDictionary(it => new OrganisationId(it.Id), it => it.Name);
     }
 
@@ -123,19 +121,20 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     }
 
     /// <summary>When a centre or network was last created or changed. Uses the last change of each type.</summary>
-    public async Task<DateTimeOffset?> NamedChanged(CancellationToken cancellation) =>
-        (
-            await readModel.Query(
-                $"""
-                SELECT at FROM change WHERE seq IN (
-                  SELECT MAX(seq) FROM change WHERE type = 'centre.created' UNION ALL SELECT MAX(seq) FROM change WHERE type = 'centre.changed'
-                  UNION ALL SELECT MAX(seq) FROM change WHERE type = 'network.created' UNION ALL SELECT MAX(seq) FROM change WHERE type = 'network.changed')
-                ORDER BY seq DESC LIMIT 1
-                """,
-                row => (DateTimeOffset?)row.Time("at"),
-                cancellation
-            )
-        ).SingleOrDefault();
+    public async Task<DateTimeOffset?> NamedChanged(CancellationToken cancellation)
+    {
+        var times = await readModel.Query(
+            $"""
+            SELECT at FROM change WHERE seq IN (
+              SELECT MAX(seq) FROM change WHERE type = 'centre.created' UNION ALL SELECT MAX(seq) FROM change WHERE type = 'centre.changed'
+              UNION ALL SELECT MAX(seq) FROM change WHERE type = 'network.created' UNION ALL SELECT MAX(seq) FROM change WHERE type = 'network.changed')
+            ORDER BY seq DESC LIMIT 1
+            """,
+            row => (DateTimeOffset?)row.Time("at"),
+            cancellation
+        );
+        return times.SingleOrDefault();
+    }
 
     /// <summary>The name of a feed's centre or network.</summary>
     public async Task<NamedFeed> Named(FeedId feed, CancellationToken cancellation)
@@ -209,7 +208,7 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
             Returned: body.HasReturned ? body.Joined : null
         )
         {
-            Joined = row.Arrived ?? (Standing.IsOld(entry.Stands, entry.Place) ? null : body.Joined),
+            Joined = row.Arrived ?? (FeedSortKey.IsOld(entry.Stands, entry.Place) ? null : body.Joined),
             Announces = entry.Announces,
             Gallery = entry.Gallery,
             Byline = body.Attached.Byline,

@@ -6,6 +6,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Feeds.Syndication;
 
+/// <summary>Reads the entries and archives of RSS, Atom and JSON feeds.</summary>
 [GrainType("syndication-queries"), StatelessWorker, Reentrant]
 internal sealed class SyndicationQueries(
     FeedHistory history,

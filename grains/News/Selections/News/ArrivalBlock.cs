@@ -20,10 +20,8 @@ internal sealed class ArrivalBlock
     public ArrivalBlock(Arrival[] arrivals)
     {
         Arrivals = [.. arrivals];
-        (firstPublished, lastPublished) = (
-            arrivals.Min(it => it.Item.Published),
-            arrivals.Max(it => it.Item.Published)
-        );
+        firstPublished = arrivals.Min(it => it.Item.Published);
+        lastPublished = arrivals.Max(it => it.Item.Published);
         foreach (var (number, arrival) in arrivals.Index())
         {
             foreach (var (label, _) in arrival.Item.Labels.Where(it => it.Since <= arrival.Ticks))
@@ -33,7 +31,8 @@ internal sealed class ArrivalBlock
                     (label.Kind, label.Value),
                     out _
                 );
-                (bitmap ??= new ulong[Words])[number / WordBits] |= 1UL << (number % WordBits);
+                bitmap ??= new ulong[Words];
+                bitmap[number / WordBits] |= 1UL << (number % WordBits);
             }
         }
     }

@@ -108,7 +108,7 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
     {
         var place = row.Long("place");
         var published = row.Time("published");
-        var isOld = Standing.IsOld(row.Long("stands"), place);
+        var isOld = FeedSortKey.IsOld(row.Long("stands"), place);
         var joined = isOld ? published.UtcTicks : Math.Max(published.UtcTicks, row.Time("joined").UtcTicks);
         var labels = (row.TextOrNull("labels")?.Split(Separator) ?? [])
             .Chunk(3)

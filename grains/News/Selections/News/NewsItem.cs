@@ -82,12 +82,8 @@ internal sealed record NewsItem(UpdateId Id, long Place, DateTimeOffset Publishe
             return this with { Labels = Labels.Add(new(NewsLabel.AnyCentre, since.Value)) };
         }
 
-        return Former.Any(it => it.Kind == Criterion.Centre)
-            ? this with
-            {
-                Former = Former.Add(NewsLabel.AnyCentre),
-            }
-            : this;
+        var hadCentre = Former.Any(it => it.Kind == Criterion.Centre);
+        return hadCentre ? this with { Former = Former.Add(NewsLabel.AnyCentre) } : this;
     }
 }
 

@@ -77,7 +77,7 @@ internal sealed partial class SourceFetcher(
         }
         catch (HttpRequestException e)
         {
-            return Failed(Why(e));
+            return Failed(FailureOf(e));
         }
         catch (Exception e) when (e is IOException or InvalidDataException or SocketException)
         {
@@ -92,7 +92,7 @@ internal sealed partial class SourceFetcher(
             case HttpStatusCode.OK:
                 return new(await Read(request, response, cancellation));
             case HttpStatusCode.NotModified:
-                return new(new FetchResult.NotModified(null, MayRest(response)));
+                return new(new FetchResult.NotModified(null, RemainingFreshness(response)));
             case HttpStatusCode.Gone:
                 return new(new FetchResult.Gone());
             case HttpStatusCode.MovedPermanently or HttpStatusCode.PermanentRedirect:
@@ -100,7 +100,7 @@ internal sealed partial class SourceFetcher(
             case HttpStatusCode.Found or HttpStatusCode.SeeOther or HttpStatusCode.TemporaryRedirect:
                 return Redirected(request, response, false);
             default:
-                return new(new FetchResult.Failed(Why(response), response.RetryAfter(clock)));
+                return new(new FetchResult.Failed(FailureOf(response), response.RetryAfter(clock)));
         }
     }
 
@@ -141,7 +141,7 @@ internal sealed partial class SourceFetcher(
             at,
             Links(at, response),
             null,
-            MayRest(response)
+            RemainingFreshness(response)
         );
     }
 
@@ -165,12 +165,17 @@ internal sealed partial class SourceFetcher(
     }
 
     /// <summary>Checks the URL itself. Its IP addresses are checked when connecting.</summary>
-    private static FetchFailure? Refused(Uri address) =>
-        !Addresses.IsOnTheWeb(address) ? FetchFailure.NotHttp
-        : !PublicAddresses.IsOfAWebServer(address) ? FetchFailure.PortRefused
-        : null;
+    private static FetchFailure? Refused(Uri address)
+    {
+        if (!Addresses.IsOnTheWeb(address))
+        {
+            return FetchFailure.NotHttp;
+        }
 
-    private static FetchFailure Why(HttpRequestException e) =>
+        return PublicAddresses.IsOfAWebServer(address) ? null : FetchFailure.PortRefused;
+    }
+
+    private static FetchFailure FailureOf(HttpRequestException e) =>
         (e.HttpRequestError, e.GetBaseException()) switch
         {
             (_, AddressRefusedException { IsOffline: true }) => FetchFailure.Offline,
@@ -190,7 +195,7 @@ internal sealed partial class SourceFetcher(
             _ => FetchFailure.Broken,
         };
 
-    private static FetchFailure Why(HttpResponseMessage response) =>
+    private static FetchFailure FailureOf(HttpResponseMessage response) =>
         response.StatusCode switch
         {
             _ when Header(response, "cf-mitigated") == "challenge" => FetchFailure.Challenged,
@@ -203,12 +208,16 @@ internal sealed partial class SourceFetcher(
         };
 
     /// <summary>The freshness lifetime minus the response's age (RFC 9111, 4.2); null if it is already stale.</summary>
-    private static TimeSpan? MayRest(HttpResponseMessage response)
+    private static TimeSpan? RemainingFreshness(HttpResponseMessage response)
     {
         var age = response.Headers.Age is { } spent && spent > TimeSpan.Zero ? spent : TimeSpan.Zero;
-        return response.Headers.CacheControl?.MaxAge is { } fresh ? HttpStatusMeaning.Bounded(fresh - age)
-            : response.Content.Headers.Expires is { } expires && response.Headers.Date is { } date
-                ? HttpStatusMeaning.Bounded(expires - date - age)
+        if (response.Headers.CacheControl?.MaxAge is { } fresh)
+        {
+            return HttpStatusMeaning.Bounded(fresh - age);
+        }
+
+        return response.Content.Headers.Expires is { } expires && response.Headers.Date is { } date
+            ? HttpStatusMeaning.Bounded(expires - date - age)
             : null;
     }
 

@@ -24,12 +24,15 @@ internal sealed class HubSubscriber(OutboundOptions options, CheckedConnections 
         try
         {
             using var response = await Post(new(offer.Hub), offer, callback, secret, within.Token);
-            if (
-                response.StatusCode is HttpStatusCode.TemporaryRedirect or HttpStatusCode.PermanentRedirect
-                && response.Headers.Location is { } there
-                && new Uri(new(offer.Hub), there) is var hub
-                && PublicAddresses.IsOfAWebServer(hub)
-            )
+            var isRedirect =
+                response.StatusCode is HttpStatusCode.TemporaryRedirect or HttpStatusCode.PermanentRedirect;
+            if (!isRedirect || response.Headers.Location is not { } location)
+            {
+                return;
+            }
+
+            Uri hub = new(new(offer.Hub), location);
+            if (PublicAddresses.IsOfAWebServer(hub))
             {
                 using var moved = await Post(hub, offer, callback, secret, within.Token);
             }

@@ -78,11 +78,12 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
         }
 
         var seldom = now + Seldom > next ? now + Seldom : next;
-        return push.Again is { } again && again < seldom
-            ? again > now
-                ? again
-                : next
-            : seldom;
+        if (push.Again is { } renewal && renewal < seldom)
+        {
+            return renewal > now ? renewal : next;
+        }
+
+        return seldom;
     }
 
     /// <summary>The callback URL for a source's hub.</summary>
@@ -104,15 +105,20 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
             : null;
 
     /// <summary>The record after a request of the hub; null if this server did not subscribe.</summary>
-    public PushRecord? Answered(SourceId source, PushRecord? push, HubQuestion question, DateTimeOffset now) =>
-        push is null || !IsOurs(source, push, question.Token) || push.Offer.Topic != question.Topic
-            ? null
-            : question.Mode switch
-            {
-                "subscribe" => Confirmed(push, question.Lease, now),
-                "denied" => Denied(push, now),
-                _ => null,
-            };
+    public PushRecord? Answered(SourceId source, PushRecord? push, HubQuestion question, DateTimeOffset now)
+    {
+        if (push is null || !IsOurs(source, push, question.Token) || push.Offer.Topic != question.Topic)
+        {
+            return null;
+        }
+
+        return question.Mode switch
+        {
+            "subscribe" => Confirmed(push, question.Lease, now),
+            "denied" => Denied(push, now),
+            _ => null,
+        };
+    }
 
     /// <summary>True if the token is that of the subscription, compared in constant time.</summary>
     public bool IsOurs(SourceId source, PushRecord push, string token) =>

@@ -100,11 +100,13 @@ internal static partial class ItemKeys
         var said = Said(item);
         var guid = hasId && !IsMinted(item.Id!) ? $"{scope}\n{item.Id}" : null;
         var isNamed = guid is not null && !IsMinted(item.Link ?? ""); // a program that invents URLs derives ids from them
-        var text =
-            said.Length >= ShortestText ? said
-            : post is null && guid is null && address is null
-                ? $"{said}\n{item.Published:O}\n{string.Join('\n', item.Pictures)}"
-            : null;
+        var hasNoOtherKey = post is null && guid is null && address is null;
+        var text = said.Length switch
+        {
+            >= ShortestText => said,
+            _ when hasNoOtherKey => $"{said}\n{item.Published:O}\n{string.Join('\n', item.Pictures)}",
+            _ => null,
+        };
         return
         [
             .. Key(KeyKind.Post, post),

@@ -83,10 +83,7 @@ internal static class PollSchedule
 
     private static TimeSpan Max(TimeSpan one, TimeSpan? other) => other > one ? other.Value : one;
 
-    private static TimeSpan? Max(TimeSpan? one, TimeSpan? other) =>
-        one is null ? other
-        : other is null ? one
-        : Max(one.Value, other);
+    private static TimeSpan? Max(TimeSpan? one, TimeSpan? other) => one is null ? other : Max(one.Value, other);
 
     private static TimeSpan Min(TimeSpan one, TimeSpan other) => one < other ? one : other;
 }

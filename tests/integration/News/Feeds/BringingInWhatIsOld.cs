@@ -42,7 +42,7 @@ public class BringingInWhatIsOld
         await Fill(storage, feed, new Random(4));
         FeedEntries entries = new(storage.Rows);
         var all = await entries.Below(feed, long.MaxValue, Days, none);
-        var last = all.First(it => it.Stands != Standing.Of(it.Place));
+        var last = all.First(it => it.Stands != FeedSortKey.Of(it.Place));
 
         Clock clock = new() { Now = start.AddDays(Days) };
         await storage.Shows(feed, last.Update, 2, false, clock);

@@ -178,9 +178,9 @@ public sealed class RandomPins
                     Assert.Equal(
                         int.Parse(joined.Update.Value[^4..], System.Globalization.CultureInfo.InvariantCulture) % 3
                             == 0,
-                        joined.Stands < Standing.Of(1)
+                        joined.Stands < FeedSortKey.Of(1)
                     );
-                    _present.Add(joined.Update.Value, ((joined.Stands ?? Standing.Of(version), version), null));
+                    _present.Add(joined.Update.Value, ((joined.Stands ?? FeedSortKey.Of(version), version), null));
                     break;
                 case EntryChanged changed:
                     Assert.Contains(changed.Update.Value, _present.Keys);

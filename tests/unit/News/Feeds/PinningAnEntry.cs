@@ -19,7 +19,13 @@ public class PinningAnEntry
     private static readonly FeedId members = FeedId.OfMembers(new NetworkId("knutepunkt"));
     private static readonly Moment tomorrow = new(noon.AddDays(1), null);
     private static readonly KnownEntry there = new(3, true);
-    private static readonly PinContext editor = new(new(null, kbt, Role.Editor, [], null), centre, true, false, false);
+    private static readonly PinContext editor = new(
+        TestCaller.Editor(kbt),
+        centre,
+        MayRead: true,
+        Coordinates: false,
+        IsClosed: false
+    );
     private static readonly Feed pinned = Feed.Empty.With(new EntryPinned(update, noon.AddDays(1)));
 
     private static Refusal? Pin(PinContext who) => Feed.Empty.Pin(who, update, there, tomorrow, noon).Refusal;
@@ -73,7 +79,13 @@ public class PinningAnEntry
     public void needs_something_that_stands_there(bool? present) =>
         Assert.Equal(
             FeedRefusals.NoEntry,
-            Feed.Empty.Pin(editor, update, present is { } it ? new KnownEntry(3, it) : null, tomorrow, noon).Refusal
+            Feed.Empty.Pin(
+                editor,
+                update,
+                present is { } isPresent ? new KnownEntry(3, isPresent) : null,
+                tomorrow,
+                noon
+            ).Refusal
         );
 
     [Fact]

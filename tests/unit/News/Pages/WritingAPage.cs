@@ -4,6 +4,7 @@ using NetworkBackend.Files;
 using NetworkBackend.Members;
 using NetworkBackend.Pages;
 using NetworkBackend.Shared.Texts;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Pages;
 
@@ -11,56 +12,72 @@ public class WritingAPage
 {
     private static readonly DateTimeOffset now = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
     private static readonly ImmutableArray<TextHash> texts = [new("nb", "a1"), new("nn", "b2")];
+    private static readonly PageContext editor = new(Caller.System, MayEditAllPages: true);
+    private static readonly PageContext stranger = new(Caller.Public, MayEditAllPages: false);
     private static readonly EditablePage written = EditablePage.None.With(new PageWritten(texts, now));
 
     [Fact]
-    public void says_what_it_says_since()
+    public void the_event_holds_the_hashes_of_the_texts()
     {
-        var decision = EditablePage.None.Write(true, texts, now);
+        var decision = EditablePage.None.Write(editor, Page(texts), now);
         Assert.Equal(texts, Assert.IsType<PageWritten>(Assert.Single(decision.Events)).Texts);
     }
 
     [Fact]
-    public void changes_nothing_the_second_time() => Assert.Empty(written.Write(true, texts, now.AddDays(1)).Events);
+    public void the_same_texts_record_no_event() =>
+        Assert.Empty(written.Write(editor, Page(texts), now.AddDays(1)).Events);
 
     [Fact]
-    public void is_for_editors_alone() =>
-        Assert.Equal(PageRefusals.NotAnEditor, written.Write(false, texts, now).Refusal);
+    public void a_stranger_is_refused() =>
+        Assert.Equal(PageRefusals.NotAnEditor, written.Write(stranger, Page(texts), now).Refusal);
 
     [Fact]
-    public void belongs_to_a_centre_from_its_import_on()
+    public void an_imported_page_keeps_its_centre_until_removal()
     {
         OrganisationId centre = new("kbt");
-        var brought = written.With(Assert.Single(written.Write(true, texts, now, centre).Events));
-        Assert.True(brought.IsOf(new(null, centre, Role.Editor, [], null)));
-        Assert.False(brought.IsOf(new(null, new("sagatun"), Role.Leader, [], null)));
-        Assert.Equal(centre, brought.With(Assert.Single(brought.Write(true, [texts[0]], now).Events)).Centre);
+        var brought = written.With(
+            Assert.Single(written.Write(editor, Page(texts) with { Centre = centre }, now).Events)
+        );
+        Assert.True(brought.IsCentreEditor(TestCaller.Editor(centre)));
+        Assert.False(brought.IsCentreEditor(TestCaller.Leader(new("sagatun"))));
+        Assert.Equal(centre, brought.With(Assert.Single(brought.Write(editor, Page([texts[0]]), now).Events)).Centre);
         Assert.Null(brought.With(new PageRemoved()).Centre);
     }
 
     [Fact]
-    public void keeps_its_files_until_somebody_says_which_it_has()
+    public void files_stay_unless_the_command_lists_files()
     {
         ImmutableArray<FileId> report = [new("fil-aaaaaaaaaaaa")];
-        var withFile = written.With(Assert.Single(written.Write(true, texts, now, files: new(report)).Events));
+        var withFile = written.With(
+            Assert.Single(written.Write(editor, Page(texts) with { Files = report }, now).Events)
+        );
         Assert.Equal(report, withFile.Files);
-        Assert.Empty(withFile.Write(true, texts, now, files: new(report)).Events);
-        Assert.Equal(report, withFile.With(Assert.Single(withFile.Write(true, [texts[0]], now).Events)).Files);
-        Assert.Empty(withFile.With(Assert.Single(withFile.Write(true, texts, now, files: new([])).Events)).Files);
+        Assert.Empty(withFile.Write(editor, Page(texts) with { Files = report }, now).Events);
+        Assert.Equal(report, withFile.With(Assert.Single(withFile.Write(editor, Page([texts[0]]), now).Events)).Files);
+        Assert.Empty(
+            withFile.With(Assert.Single(withFile.Write(editor, Page(texts) with { Files = [] }, now).Events)).Files
+        );
         Assert.Empty(withFile.With(new PageRemoved()).Files);
     }
 
     [Fact]
-    public void needs_a_text() => Assert.Equal(PageRefusals.NoText, written.Write(true, [], now).Refusal);
+    public void a_page_without_texts_is_refused() =>
+        Assert.Equal(PageRefusals.NoText, written.Write(editor, Page([]), now).Refusal);
 
     [Fact]
-    public void takes_each_language_once() =>
-        Assert.Equal(PageRefusals.LanguageTwice, written.Write(true, [new("nb", "a1"), new("nb", "b2")], now).Refusal);
+    public void a_duplicate_language_is_refused() =>
+        Assert.Equal(
+            PageRefusals.LanguageTwice,
+            written.Write(editor, Page([new("nb", "a1"), new("nb", "b2")]), now).Refusal
+        );
 
     [Fact]
-    public void can_be_taken_back_once()
+    public void a_second_removal_is_refused()
     {
-        var removed = written.With(Assert.Single(written.Remove(true).Events));
-        Assert.Equal(PageRefusals.NotFound, removed.Remove(true).Refusal);
+        var removed = written.With(Assert.Single(written.Remove(editor).Events));
+        Assert.Equal(PageRefusals.NotFound, removed.Remove(editor).Refusal);
     }
+
+    private static RequestedPage Page(ImmutableArray<TextHash> hashes) =>
+        new([.. hashes.Select(it => new UpdateText(it.Language, "Om oss", "Tekst."))], hashes);
 }

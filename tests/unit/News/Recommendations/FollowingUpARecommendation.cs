@@ -17,14 +17,14 @@ public class FollowingUpARecommendation
         UpdateState.Published,
         IsMaterial: true,
         IsPublic: true,
-        [],
-        []
+        Unknown: [],
+        Unattended: []
     );
 
     private static readonly ImmutableArray<WrittenRecommendation> two =
     [
-        new(null, "Spør hva som er viktig for meg.", Bikuben, null),
-        new(null, "Ha telefontid om kvelden.", null, "Klinikken"),
+        new(Number: null, "Spør hva som er viktig for meg.", Bikuben, Name: null),
+        new(Number: null, "Ha telefontid om kvelden.", Service: null, "Klinikken"),
     ];
 
     private static readonly ReportRecommendations written = After(ReportRecommendations.None, it => Write(it, two));
@@ -190,7 +190,5 @@ public class FollowingUpARecommendation
             );
 
     private static string Word(Decision<RecommendationEvent> decision) =>
-        decision.Refusal is { } refusal ? refusal.Code
-        : decision.Events.IsEmpty ? "so"
-        : "yes";
+        decision.Refusal?.Code ?? (decision.Events.IsEmpty ? "so" : "yes");
 }

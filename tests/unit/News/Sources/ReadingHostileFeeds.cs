@@ -151,7 +151,8 @@ public partial class ReadingHostileFeeds
         List<byte> bytes = [.. feed];
         for (var changes = random.Next(1, 8); changes > 0 && bytes.Count > 4; changes--)
         {
-            var (at, length) = (random.Next(bytes.Count), random.Next(1, 60));
+            var at = random.Next(bytes.Count);
+            var length = random.Next(1, 60);
             switch (random.Next(7))
             {
                 case 0:

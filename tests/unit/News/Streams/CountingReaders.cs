@@ -18,7 +18,8 @@ public class CountingReaders
     public void lets_nobody_follow_more_than_they_may_and_another_all_the_same()
     {
         StreamLimiter readers = Of(new() { StreamsPerClient = 2 });
-        var (one, other) = (From("192.0.2.1"), From("192.0.2.2"));
+        var one = From("192.0.2.1");
+        var other = From("192.0.2.2");
         Assert.True(readers.Enter(one) && readers.Enter(one));
         Assert.False(readers.Enter(one));
         Assert.True(readers.Enter(other));
@@ -39,7 +40,8 @@ public class CountingReaders
     public async Task has_nobody_look_up_more_than_they_may_ask()
     {
         var readers = Of(new() { ReadsPerMinute = 2 * RequestCosts.Page });
-        var (one, other) = (From("192.0.2.1"), From("192.0.2.2"));
+        var one = From("192.0.2.1");
+        var other = From("192.0.2.2");
         using CancellationTokenSource over = new();
         await readers.MayLookUp(one, TestClock.Provider, over.Token);
         await readers.MayLookUp(one, TestClock.Provider, over.Token);

@@ -47,11 +47,10 @@ public class DeletingADraft
     [Fact]
     public void can_be_undone_with_its_invitations_but_without_its_schedule()
     {
-        var planned = Inviting.After(Inviting.Schedule(Editor(Kbt), new(Noon.AddDays(1), null), Noon));
-        var back = planned.After(planned.Delete(Editor(Kbt), Noon)) is var deleted
-            ? deleted.After(deleted.Restore(Editor(Kbt)))
-            : null;
-        Assert.Equal((UpdateState.Inviting, null, null), (back!.State, back.PublishAt, back.Due));
+        var planned = Inviting.After(Inviting.Schedule(Editor(Kbt), new(Noon.AddDays(1), null), NothingMissing, Noon));
+        var deleted = planned.After(planned.Delete(Editor(Kbt), Noon));
+        var back = deleted.After(deleted.Restore(Editor(Kbt)));
+        Assert.Equal((UpdateState.Inviting, null, null), (back.State, back.PublishAt, back.Due));
         Assert.Equal(Inviting.Others, back.Others);
     }
 

@@ -171,14 +171,14 @@ public class DraftingAnUpdate
     public void is_refused_with_somebody_elses_network() =>
         Assert.Equal(
             "update.not_a_member",
-            Decide(Written, facts: NothingMissing with { Foreign = [new("knutepunkt")] }).Refusal?.Code
+            Decide(Written, facts: NothingMissing with { ForeignNetworks = [new("knutepunkt")] }).Refusal?.Code
         );
 
     [Fact]
     public void is_refused_with_a_network_that_is_over() =>
         Assert.Equal(
             "network.closed",
-            Decide(Written, facts: NothingMissing with { Closed = [new("knutepunkt")] }).Refusal?.Code
+            Decide(Written, facts: NothingMissing with { ClosedNetworks = [new("knutepunkt")] }).Refusal?.Code
         );
 
     [Fact]

@@ -1,7 +1,9 @@
+using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Updates;
@@ -21,8 +23,14 @@ internal static class Example
         [new("knutepunkt")]
     );
     public static readonly UpdateDraft Written = new(Kbt, Content, []);
-    public static readonly UpdateContext NothingMissing = new([], []);
-    public static readonly UpdateChange NoChange = new(null, null, null, null, null);
+    public static readonly UpdateContext NothingMissing = UpdateContext.None;
+    public static readonly UpdateChange NoChange = new(
+        Texts: null,
+        Topics: null,
+        Tags: null,
+        Networks: null,
+        Invite: null
+    );
 
     public static readonly Update Draft = Update.None.After(
         Update.None.Draft(Editor(Kbt), Written, SaidIn(Content), NothingMissing, Noon)
@@ -43,11 +51,11 @@ internal static class Example
         Inviting.Withdraw(Editor(Kbt), "Ble ikke noe av", "hash", Noon)
     );
 
-    public static Caller Reader(OrganisationId of) => new(null, of, Role.Reader, [], null);
+    public static Caller Reader(OrganisationId of) => TestCaller.Reader(of);
 
-    public static Caller Editor(OrganisationId of) => new(null, of, Role.Editor, [], null);
+    public static Caller Editor(OrganisationId of) => TestCaller.Editor(of);
 
-    public static Caller Leader(OrganisationId of) => new(null, of, Role.Leader, [], null);
+    public static Caller Leader(OrganisationId of) => TestCaller.Leader(of);
 
     public static ContentHashes SaidIn(UpdateContent content) => UpdateTexts.Of(content).Said;
 
@@ -78,6 +86,24 @@ internal static class Example
             now ?? Noon
         );
     }
+
+    public static Decision<UpdateEvent> Answer(
+        this Update update,
+        UpdateViewer who,
+        OrganisationId centre,
+        ConsentAnswer answer,
+        int? read = null,
+        string? comment = null
+    ) => update.Answer(who, new InvitationAnswer(centre, answer), new ConsentContext(read, comment, ClosedCentres: []));
+
+    public static Decision<UpdateEvent> Redact(
+        this Update update,
+        Caller by,
+        RedactionRequest redaction,
+        ImmutableArray<TextHash> texts,
+        string reasonHash,
+        DateTimeOffset now
+    ) => update.Redact(by, redaction, new RedactionContext(texts, update.Writings), reasonHash, now);
 
     /// <summary>The update in a state, by its name in a table.</summary>
     public static Update In(string state) =>
@@ -110,9 +136,7 @@ internal static class Example
 
     /// <summary>What came of a decision, as it stands in a table: the refusal's code, <c>so</c> for nothing to do, or <c>yes</c>.</summary>
     public static string Word(Decision<UpdateEvent> decision) =>
-        decision.Refusal is { } refusal ? refusal.Code
-        : decision.Events.IsEmpty ? "so"
-        : "yes";
+        decision.Refusal?.Code ?? (decision.Events.IsEmpty ? "so" : "yes");
 
     public static string Word(Refusal? hidden) => hidden?.Code ?? "yes";
 }

@@ -35,11 +35,13 @@ public class PublishingAnUpdate
     [Fact]
     public void needs_open_networks_that_the_owner_is_a_member_of()
     {
-        UpdateContext closed = NothingMissing with { Closed = [new("knutepunkt")] },
-            foreign = NothingMissing with { Foreign = [new("knutepunkt")] };
+        UpdateContext closed = NothingMissing with { ClosedNetworks = [new("knutepunkt")] },
+            foreign = NothingMissing with { ForeignNetworks = [new("knutepunkt")] };
         Assert.Equal("network.closed", Draft.Publish(Editor(Kbt), closed, Noon).Refusal?.Code);
         Assert.Equal("update.not_a_member", Draft.Publish(Editor(Kbt), foreign, Noon).Refusal?.Code);
-        Assert.Null(Draft.Publish(As("operator"), closed with { Foreign = foreign.Foreign }, Noon).Refusal);
+        Assert.Null(
+            Draft.Publish(As("operator"), closed with { ForeignNetworks = foreign.ForeignNetworks }, Noon).Refusal
+        );
     }
 
     [Fact]

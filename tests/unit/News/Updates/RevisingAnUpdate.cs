@@ -52,7 +52,7 @@ public class RevisingAnUpdate
     public void once_it_is_out_or_scheduled_needs_the_permission_to_publish()
     {
         var writer = Editor(Kbt) with { Scopes = ["updates.write"] };
-        var scheduled = Draft.After(Draft.Schedule(Editor(Kbt), new(Noon.AddDays(1), null), Noon));
+        var scheduled = Draft.After(Draft.Schedule(Editor(Kbt), new(Noon.AddDays(1), null), NothingMissing, Noon));
         Assert.Null(Draft.Revise(writer, newText).Refusal);
         Assert.All([Published, scheduled], it =>
             Assert.Equal(UpdateRefusals.PublishOutOfScope, it.Revise(writer, newText).Refusal)

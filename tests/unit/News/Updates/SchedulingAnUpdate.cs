@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Updates;
 public class SchedulingAnUpdate
 {
     private static readonly Moment Evening = new(Noon.AddHours(6), null);
-    private static readonly Update Scheduled = Draft.After(Draft.Schedule(Editor(Kbt), Evening, Noon));
+    private static readonly Update Scheduled = Draft.After(Draft.Schedule(Editor(Kbt), Evening, NothingMissing, Noon));
 
     [Theory]
     [InlineData("owner's editor", "yes")]
@@ -18,8 +18,11 @@ public class SchedulingAnUpdate
     [InlineData("operator", "yes")]
     public void is_for_its_owner(string caller, string word)
     {
-        Assert.Equal(word, Word(Inviting.Schedule(As(caller), Evening, Noon)));
-        Assert.Equal(word, Word(Inviting.After(Inviting.Schedule(Editor(Kbt), Evening, Noon)).Unschedule(As(caller))));
+        Assert.Equal(word, Word(Inviting.Schedule(As(caller), Evening, NothingMissing, Noon)));
+        Assert.Equal(
+            word,
+            Word(Inviting.After(Inviting.Schedule(Editor(Kbt), Evening, NothingMissing, Noon)).Unschedule(As(caller)))
+        );
     }
 
     [Theory]
@@ -27,16 +30,17 @@ public class SchedulingAnUpdate
     [InlineData("withdrawn", "update.is_withdrawn")]
     [InlineData("unknown", "update.not_found")]
     public void is_for_what_is_not_out(string state, string word) =>
-        Assert.Equal(word, Word(In(state).Schedule(Editor(Kbt), Evening, Noon)));
+        Assert.Equal(word, Word(In(state).Schedule(Editor(Kbt), Evening, NothingMissing, Noon)));
 
     [Fact]
-    public void again_changes_nothing() => Assert.Equal("so", Word(Scheduled.Schedule(Editor(Kbt), Evening, Noon)));
+    public void again_changes_nothing() =>
+        Assert.Equal("so", Word(Scheduled.Schedule(Editor(Kbt), Evening, NothingMissing, Noon)));
 
     [Fact]
     public void anew_replaces_the_time() =>
         Assert.Equal(
             Noon.AddDays(1),
-            Scheduled.After(Scheduled.Schedule(Editor(Kbt), new(Noon.AddDays(1), null), Noon)).PublishAt
+            Scheduled.After(Scheduled.Schedule(Editor(Kbt), new(Noon.AddDays(1), null), NothingMissing, Noon)).PublishAt
         );
 
     [Fact]
@@ -53,13 +57,20 @@ public class SchedulingAnUpdate
 
     [Fact]
     public void for_a_time_that_has_passed_is_refused() =>
-        Assert.Equal("update.schedule_past", Word(Draft.Schedule(Editor(Kbt), new(Noon, null), Noon)));
+        Assert.Equal("update.schedule_past", Word(Draft.Schedule(Editor(Kbt), new(Noon, null), NothingMissing, Noon)));
 
     [Fact]
     public void for_an_hour_that_is_skipped_is_asked_back() =>
         Assert.Equal(
             "time.skipped_hour",
-            Word(Draft.Schedule(Editor(Kbt), new(null, new(2026, 3, 29, 2, 30, 0, DateTimeKind.Unspecified)), Noon))
+            Word(
+                Draft.Schedule(
+                    Editor(Kbt),
+                    new(null, new(2026, 3, 29, 2, 30, 0, DateTimeKind.Unspecified)),
+                    NothingMissing,
+                    Noon
+                )
+            )
         );
 
     [Fact]
@@ -112,10 +123,14 @@ public class SchedulingAnUpdate
     public void keeps_to_the_rules_of_then()
     {
         var missed = Scheduled.After(
-            Scheduled.PublishAsScheduled(NothingMissing with { Closed = [new("knutepunkt")] }, Noon.AddHours(6))
+            Scheduled.PublishAsScheduled(NothingMissing with { ClosedNetworks = [new("knutepunkt")] }, Noon.AddHours(6))
         );
         Assert.Equal((UpdateState.Draft, null, "network.closed"), (missed.State, missed.PublishAt, missed.Missed));
         Assert.Equal("so", Word(missed.PublishAsScheduled(NothingMissing, Noon.AddDays(1))));
-        Assert.Null(missed.After(missed.Schedule(Editor(Kbt), new(Noon.AddDays(2), null), Noon.AddDays(1))).Missed);
+        Assert.Null(
+            missed
+                .After(missed.Schedule(Editor(Kbt), new(Noon.AddDays(2), null), NothingMissing, Noon.AddDays(1)))
+                .Missed
+        );
     }
 }

@@ -4,7 +4,7 @@ namespace NetworkBackend.Feeds;
 /// Computes sort keys of feed entries; lists show the highest first. A new entry sorts above all others. An imported update that was published much earlier
 /// sorts by its publication date, between two versions of the feed.
 /// </summary>
-internal static class Standing
+internal static class FeedSortKey
 {
     /// <summary>
     /// The age from which an imported update sorts by its publication date. Sources are polled at least daily, and many give only the day of publication, so

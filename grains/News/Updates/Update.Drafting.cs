@@ -1,0 +1,156 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Centres;
+using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Members;
+using NetworkBackend.Networks;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Proceedings;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>The creation of an update.</summary>
+internal sealed partial record Update
+{
+    /// <summary>Creates the update, invites its co-publishers, and publishes or schedules it if the draft asks for that.</summary>
+    /// <remarks>
+    /// Three checks come before this decision, in this order:
+    /// <list type="number">
+    /// <item>
+    /// A key with scopes needs the scope to publish or schedule. The endpoint checks that, and <see cref="CheckPublishingScope"/> does for a mirrored post.
+    /// </item>
+    /// <item>A draft with a <see cref="UpdateDraft.Source"/> needs a text that the caller may quote. <see cref="IProceedingsGrain.Quote"/> decides that.</item>
+    /// <item>A copy needs an original that the caller can read, and that has the same owner: <see cref="CheckOriginal"/>.</item>
+    /// </list>
+    /// The first two also refuse a repeated command. The last two supply the content that this decision checks.
+    /// </remarks>
+    /// <param name="hashes">The draft's content as the event holds it.</param>
+    /// <param name="source">The minutes that the text was copied from; null for none.</param>
+    /// <param name="externalIdHash">The hash of a mirrored post's id; null for other updates.</param>
+    public Decision<UpdateEvent> Draft(
+        UpdateViewer viewer,
+        UpdateDraft draft,
+        ContentHashes hashes,
+        UpdateContext context,
+        DateTimeOffset now,
+        Provenance? source = null,
+        string? externalIdHash = null
+    )
+    {
+        var refusal = CheckIdIsUnused(viewer)
+            ?? CheckAuthor(viewer.By, draft)
+            ?? CheckPublishers(draft, context)
+            ?? CheckNewContent(draft, hashes, now)
+            ?? CheckReferences(viewer.By, context)
+            ?? CheckScheduledTime(draft, now);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var firstPublished = draft.FirstPublished?.ToUniversalTime();
+        bool? ofMember = context.IsOfMember ? true : null;
+        UpdateDrafted drafted = new(draft.Owner, hashes, firstPublished, now, source, OfMember: ofMember);
+        ImmutableArray<UpdateEvent> events =
+        [
+            drafted,
+            .. Invitations(draft.Invite, draft.InviteMembers),
+            .. RequestedPublication(draft, drafted),
+            .. Identify(externalIdHash).Events,
+        ];
+
+        // Only an editor of a picture's owner may change its alternative text, and the text must be within its limit.
+        var decision = context.AltTexts.AddTo<UpdateEvent>(events, now);
+
+        // Neither the owner nor an invited centre may have closed down.
+        return decision.UnlessClosed(context.ClosedCentres, Joining);
+    }
+
+    public static Refusal? CheckPublishingScope(Caller by, UpdateDraft draft) =>
+        draft.Publish && !by.MayPublishUpdates() ? UpdateRefusals.PublishOutOfScope : null;
+
+    /// <param name="original">The update to copy, as the caller sees it.</param>
+    public static Refusal? CheckOriginal(Outcome<UpdateView> original, UpdateDraft copy)
+    {
+        if (!original.Succeeded)
+        {
+            return original.Refusal;
+        }
+
+        return original.Value.Owner == copy.Owner ? null : UpdateRefusals.NotTheOwner;
+    }
+
+    /// <summary>Only a caller who can see the existing update is told that it exists.</summary>
+    private Refusal? CheckIdIsUnused(UpdateViewer viewer) =>
+        State == UpdateState.Unknown ? null : Hidden(viewer) ?? UpdateRefusals.Exists;
+
+    private static Refusal? CheckAuthor(Caller by, UpdateDraft draft)
+    {
+        if (!by.MayEditFor(draft.Owner))
+        {
+            return by.Organisation == draft.Owner ? CommonRefusals.NotAnEditor : UpdateRefusals.NotTheOwner;
+        }
+
+        var isBackdated = draft.FirstPublished is not null;
+        return isBackdated && !by.IsOperator ? UpdateRefusals.BackdatingNotAllowed : null;
+    }
+
+    private static Refusal? CheckPublishers(UpdateDraft draft, UpdateContext context)
+    {
+        if (context.NotCentres.Contains(draft.Owner))
+        {
+            return UpdateRefusals.OwnerCannotPublish;
+        }
+
+        // A member organisation publishes only within networks.
+        if (context.IsOfMember && draft.Content.Networks.IsEmpty)
+        {
+            return UpdateRefusals.OwnerCannotPublish;
+        }
+
+        var invitesOwner = draft.Invite.Contains(draft.Owner) || draft.InviteMembers.Contains(draft.Owner);
+        return invitesOwner ? UpdateRefusals.OwnerInvited : null;
+    }
+
+    private Refusal? CheckNewContent(UpdateDraft draft, ContentHashes hashes, DateTimeOffset now) =>
+        UpdateContentRules.Check(draft.Content, draft.RequiresBody)
+        ?? CheckLengths(draft.Content)
+        ?? CheckOriginalDate(hashes, now)
+        ?? CheckMembersOnlyHasNetwork(hashes);
+
+    /// <summary>The limits are declared on the fields of <see cref="UpdateContent"/>.</summary>
+    private static Refusal? CheckLengths(UpdateContent content) => UpdateContentFields.All.Check(content);
+
+    /// <summary>Checks that everything named exists, and that the owner may post in the networks.</summary>
+    private static Refusal? CheckReferences(Caller by, UpdateContext context) =>
+        context switch
+        {
+            { NotCentres.IsEmpty: false } => UpdateRefusals.NotCentres(string.Join(", ", context.NotCentres)),
+            { NotNetworks.IsEmpty: false } => UpdateRefusals.NotNetworks(string.Join(", ", context.NotNetworks)),
+            { LacksMember: true } => MemberRefusals.NotInvitable,
+            { LacksPicture: true } => UpdateRefusals.NoSuchPicture,
+            { LacksFile: true } => UpdateRefusals.NoSuchFile,
+
+            // Operators may import updates of networks that have ended, and of former members.
+            _ when by.IsOperator => null,
+            { ClosedNetworks.IsEmpty: false } => UpdateRefusals.NetworkClosed(
+                string.Join(", ", context.ClosedNetworks)
+            ),
+            { ForeignNetworks.IsEmpty: false } => UpdateRefusals.NotAMember(string.Join(", ", context.ForeignNetworks)),
+            { IsOfMember: true, IsForCentresOnly: true } => NetworkRefusals.CentresOnly,
+            _ => null,
+        };
+
+    /// <summary>The time must be valid in Norway, and lie in the future.</summary>
+    private static Refusal? CheckScheduledTime(UpdateDraft draft, DateTimeOffset now) =>
+        draft.PublishAt is { } moment ? TimeOf(moment, now).Refusal : null;
+
+    private static ImmutableArray<UpdateEvent> RequestedPublication(UpdateDraft draft, UpdateDrafted drafted) =>
+        draft switch
+        {
+            { PublishAt: { } moment } => [new PublicationScheduled(TimeOf(moment, drafted.At).Time)],
+            { Publish: true } => [PublicationOf(drafted.Said, drafted.FirstPublished, drafted.At)],
+            _ => [],
+        };
+}
