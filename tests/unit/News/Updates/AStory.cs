@@ -31,9 +31,9 @@ public class AStory
         Assert.Equal(
             ["all", "centres/kbt"],
             Showing()
-                .Where(it =>
-                    !it.StartsWith("topics/", StringComparison.Ordinal)
-                    && !it.StartsWith("networks/", StringComparison.Ordinal)
+                .Where(feed =>
+                    !feed.StartsWith("topics/", StringComparison.Ordinal)
+                    && !feed.StartsWith("networks/", StringComparison.Ordinal)
                 )
         );
 
@@ -69,10 +69,10 @@ public class AStory
         Accept("bikuben");
         var before = _feeds.ToDictionary(it => it.Key, it => it.Value.Entry);
         Do(_update.Revise(Editor(Kbt), NoChange with { Tags = ["nytt"] }));
-        Assert.All(_feeds, it =>
+        Assert.All(_feeds, feed =>
             Assert.Equal(
-                (before[it.Key]!.Place, 2, true),
-                (it.Value.Entry!.Place, it.Value.Entry.Revision, it.Value.Entry.Seq > before[it.Key]!.Seq)
+                (before[feed.Key]!.Place, 2, true),
+                (feed.Value.Entry!.Place, feed.Value.Entry.Revision, feed.Value.Entry.Seq > before[feed.Key]!.Seq)
             )
         );
     }
