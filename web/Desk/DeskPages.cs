@@ -84,44 +84,41 @@ internal sealed class DeskPages(
             ForgetsForm = page.HasPersonalData,
         };
         request = request with { At = context };
-        var may =
-            page.Least == Role.None
-            || (
-                request.At.Organisation is { } organisation
-                    ? request.By.IsOperator
-                        || (request.By.Organisation == organisation && request.By.Role >= page.Least)
-                    : request.By.Role >= page.Least
-            );
-        if (
-            may
-            && (
-                request.At.Organisation is { } named
-                    ? request.At.Site.Names.ContainsKey(named)
-                    : !page.IsOfAnOrganisation
-            )
-        )
+        if (!HasRequiredRole(page, request) || !HasValidOrganisation(page, request))
         {
-            // Only staff have editors, and converting their texts is much work.
-            if ((page.Least == Role.None ? request.Form : EditedTexts.Applied(request.Form)) is not { } form)
-            {
-                return await NotSaved(request.With(request.At.Words.TooLong(new(EditedTexts.Limit))), cancellation);
-            }
-
-            request = request with { At = request.At with { Form = form } };
-            if (await HasProvenIdentity(page, request.By, cancellation))
-            {
-                return await Do(page, request, cancellation);
-            }
-
-            await unsaved.Keep(request, cancellation);
-            return await signIn.Confirm(page, request, cancellation) with
-            {
-                Status = StatusCodes.Status401Unauthorized,
-            };
+            return await Refuse(page, request);
         }
 
-        return await Refuse(page, request);
+        // Only staff have editors, and converting their texts is much work.
+        if ((page.Least == Role.None ? request.Form : EditedTexts.Applied(request.Form)) is not { } form)
+        {
+            return await NotSaved(request.With(request.At.Words.TooLong(new(EditedTexts.Limit))), cancellation);
+        }
+
+        request = request with { At = request.At with { Form = form } };
+        if (await HasProvenIdentity(page, request.By, cancellation))
+        {
+            return await Do(page, request, cancellation);
+        }
+
+        await unsaved.Keep(request, cancellation);
+        return await signIn.Confirm(page, request, cancellation) with { Status = StatusCodes.Status401Unauthorized };
     }
+
+    private static bool HasRequiredRole(DeskPage page, DeskRequest request)
+    {
+        if (page.Least == Role.None)
+        {
+            return true;
+        }
+
+        return request.At.Organisation is { } organisation
+            ? request.By.IsOperator || (request.By.Organisation == organisation && request.By.Role >= page.Least)
+            : request.By.Role >= page.Least;
+    }
+
+    private static bool HasValidOrganisation(DeskPage page, DeskRequest request) =>
+        request.At.Organisation is { } named ? request.At.Site.Names.ContainsKey(named) : !page.IsOfAnOrganisation;
 
     private async Task<bool> HasProvenIdentity(DeskPage page, Caller by, CancellationToken cancellation)
     {
@@ -151,16 +148,16 @@ internal sealed class DeskPages(
             !ended.IsEmpty && request.Sessions.Any(it => it.Organisation is null)
                 ? request.Path
                 : $"{DeskLinks.SignIn}?til={request.Path}";
-        return page.Method == "GET"
-            ? DeskResponse.To(next) with
-            {
-                Ended = ended,
-            }
-            : await renderer.Desk<SessionExpiredPage>(request.At, request) with
-            {
-                Status = StatusCodes.Status401Unauthorized,
-                Ended = ended,
-            };
+        if (page.Method == "GET")
+        {
+            return DeskResponse.To(next) with { Ended = ended };
+        }
+
+        return await renderer.Desk<SessionExpiredPage>(request.At, request) with
+        {
+            Status = StatusCodes.Status401Unauthorized,
+            Ended = ended,
+        };
     }
 
     /// <summary>Handles a form. A duplicate that arrives while the first is being processed, e.g. after a double click, gets the same response.</summary>

@@ -128,11 +128,25 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
     /// <summary>
     /// The caller's name and e-mail address. A session cannot read a person who also acts for another organisation, but it sees the colleagues, as they all do.
     /// </summary>
-    private async Task<PersonDetails?> Details(DeskRequest request, CancellationToken cancellation) =>
-        request.By.Person is not { } person ? null
-        : await grains.Person(person).Get(request.By, cancellation) is { Succeeded: true } found ? found.Value.Details
-        : await grains.PersonQueries.Staff(request.By, request.Organisation, null, MostColleagues, cancellation)
-            is { Succeeded: true } staff
-            ? staff.Value.FirstOrDefault(colleague => colleague.Person == person)?.Details
-        : null;
+    private async Task<PersonDetails?> Details(DeskRequest request, CancellationToken cancellation)
+    {
+        if (request.By.Person is not { } person)
+        {
+            return null;
+        }
+
+        if (await grains.Person(person).Get(request.By, cancellation) is { Succeeded: true } found)
+        {
+            return found.Value.Details;
+        }
+
+        var staff = await grains.PersonQueries.Staff(
+            request.By,
+            request.Organisation,
+            null,
+            MostColleagues,
+            cancellation
+        );
+        return staff.Succeeded ? staff.Value.FirstOrDefault(colleague => colleague.Person == person)?.Details : null;
+    }
 }

@@ -4,6 +4,7 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
+using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -201,28 +202,37 @@ internal sealed class ActivityEditPages(
     {
         var grain = grains.Activity(activity.Id);
         var chosen = activity.Dates.FirstOrDefault(date => NorwegianDates.Machine(date.Starts) == request.Text("velg"));
-        var changed =
-            chosen is not null ? await grain.ChooseDate(request.Command(), chosen.Starts, cancellation)
-            : request.Has("velg") ? request.At.Words.UnknownButton
-            : request.Has("dato-fra")
-                ? await grain.AddDate(
-                    request.Command(),
-                    new(request.Time("dato-fra"), request.Time("dato-til"), null),
-                    cancellation
-                )
-            : await grain.AnswerDates(
-                request.Command(),
-                request.Organisation,
-                [
-                    .. activity
-                        .Dates.Select(date => date.Starts)
-                        .Where(date => request.Form["passer"].Contains(NorwegianDates.Machine(date))),
-                ],
-                cancellation
-            );
+        var changed = await Change();
         return changed.Succeeded
             ? DeskResponse.To(request.At.Links.Activity(activity.Id), SharedMessages.Saved)
             : await Show(request.With(changed.Refusal), cancellation);
+
+        async Task<Outcome<ActivityView>> Change()
+        {
+            if (chosen is not null)
+            {
+                return await grain.ChooseDate(request.Command(), chosen.Starts, cancellation);
+            }
+
+            if (request.Has("velg"))
+            {
+                return request.At.Words.UnknownButton;
+            }
+
+            if (request.Has("dato-fra"))
+            {
+                return await grain.AddDate(
+                    request.Command(),
+                    new(request.Time("dato-fra"), request.Time("dato-til"), null),
+                    cancellation
+                );
+            }
+
+            var suitable = activity
+                .Dates.Select(date => date.Starts)
+                .Where(date => request.Form["passer"].Contains(NorwegianDates.Machine(date)));
+            return await grain.AnswerDates(request.Command(), request.Organisation, [.. suitable], cancellation);
+        }
     }
 
     private async Task<ActivityView?> Find(DeskRequest request, CancellationToken cancellation) =>

@@ -78,8 +78,8 @@ internal static class ActivityForm
 
         var format = activity?.Format == ActivityFormat.Hybrid ? "Hybrid" : "Physical";
         form.Add(LocationField.OfActivity(request, known), WithLocation)
-            .Text(ActivityProfileFields.Place, words.RoomOrAddress, "sted", it =>
-                it with
+            .Text(ActivityProfileFields.Place, words.RoomOrAddress, "sted", field =>
+                field with
                 {
                     Values = known?.Profile.Place ?? "",
                 }

@@ -113,7 +113,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
     public ImmutableArray<DeskPage> Pages =>
     [
         new("doorPage", "GET", ActivityLinks.Route.Attendance, Role.Editor, Show) { NeedsRecentSignIn = true },
-        new("attendanceSheet", "GET", ActivityLinks.Route.AttendanceSheet, Role.Editor, Sheet) { NeedsRecentSignIn = true },
+        new("attendanceSheet", "GET", ActivityLinks.Route.AttendanceSheet, Role.Editor, DownloadCsv) { NeedsRecentSignIn = true },
         new("participantCertificate", "GET", ActivityLinks.Route.Certificate(new("{hvem}")), Role.Editor, Certify)
             { NeedsRecentSignIn = true },
         new("changeDoorList", "POST", ActivityLinks.Route.Attendance, Role.Editor, With<ActivityId>(Change))
@@ -183,23 +183,21 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
 
     private static bool IsLeftOver(RepeatedSignUp again) => again.LeftOver is not null;
 
-    private async Task<DeskResponse> Sheet(DeskRequest request, CancellationToken cancellation) =>
-        request.Id<ActivityId>() is { } id
-        && (await grains.Activity(id).Get(request.By, cancellation)).Value is { } activity
-        && await grains.Activity(id).AllRegistrations(request.By, cancellation) is { Succeeded: true } all
-            ? new()
-            {
-                File =
-                [
-                    .. AttendanceSheet.Of(
-                        all.Value,
-                        activity.Days.IsDefault ? [] : activity.Days,
-                        request.At.Words.IsEnglish
-                    ),
-                ],
-                MediaType = CsvFile.MediaType,
-            }
-            : DeskResponse.To(request.At.Links.Activities);
+    private async Task<DeskResponse> DownloadCsv(DeskRequest request, CancellationToken cancellation)
+    {
+        if (
+            request.Id<ActivityId>() is not { } id
+            || (await grains.Activity(id).Get(request.By, cancellation)).Value is not { } activity
+            || await grains.Activity(id).AllRegistrations(request.By, cancellation) is not { Succeeded: true } all
+        )
+        {
+            return DeskResponse.To(request.At.Links.Activities);
+        }
+
+        var days = activity.Days.IsDefault ? [] : activity.Days;
+        var csv = AttendanceSheet.Of(all.Value, days, request.At.Words.IsEnglish);
+        return new() { File = [.. csv], MediaType = CsvFile.MediaType };
+    }
 
     /// <summary>A participant's certificate, for those who have no private link.</summary>
     private async Task<DeskResponse> Certify(DeskRequest request, CancellationToken cancellation) =>
@@ -239,14 +237,11 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             return await ShowLink(request, activity, whose, cancellation);
         }
 
-        if (
-            button switch
-            {
-                AttendanceButtons.Add => request.Registrant().Email is not null
-                    && request.HasImpossibleEmail("kontakt"),
-                _ => request.HasImpossibleEmail("epost"),
-            }
-        )
+        var hasImpossibleEmail =
+            button == AttendanceButtons.Add
+                ? request.Registrant().Email is not null && request.HasImpossibleEmail("kontakt")
+                : request.HasImpossibleEmail("epost");
+        if (hasImpossibleEmail)
         {
             return await Show(request.With(request.At.Words.WriteWholeAddress), cancellation);
         }
@@ -312,20 +307,18 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             _ => request.At.Words.UnknownButton,
         };
         var place = button is AttendanceButtons.MakeDoorLink or AttendanceButtons.WithdrawDoorLink ? "#dor" : "";
+        var message = button switch
+        {
+            AttendanceButtons.TickOff
+            or AttendanceButtons.UndoTick
+            or AttendanceButtons.MakeDoorLink
+            or AttendanceButtons.WithdrawDoorLink => null,
+            AttendanceButtons.Erase => SharedMessages.Deleted,
+            AttendanceButtons.SendMessage => ActivityMessages.MessageSent,
+            _ => SharedMessages.Saved,
+        };
         return refusal is null
-            ? DeskResponse.To(
-                $"{request.At.Links.Activity(id).Attendance}{QueryOf(day)}{place}",
-                button switch
-                {
-                    AttendanceButtons.TickOff
-                    or AttendanceButtons.UndoTick
-                    or AttendanceButtons.MakeDoorLink
-                    or AttendanceButtons.WithdrawDoorLink => null,
-                    AttendanceButtons.Erase => SharedMessages.Deleted,
-                    AttendanceButtons.SendMessage => ActivityMessages.MessageSent,
-                    _ => SharedMessages.Saved,
-                }
-            )
+            ? DeskResponse.To($"{request.At.Links.Activity(id).Attendance}{QueryOf(day)}{place}", message)
             : await Show(request.With(refusal), cancellation);
     }
 
@@ -374,10 +367,18 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
     public static string ValueOf(DateOnly day) => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
     /// <summary>The chosen day, or the one that it is; null for an activity of one day.</summary>
-    private static DateOnly? DayOf(DeskRequest request, ActivityView activity) =>
-        activity.Days.IsDefaultOrEmpty ? null
-        : HoursForm.Day(request.Query["dag"].ToString()) is { } day && activity.Days.Contains(day) ? day
-        : activity.DayAt(NorwegianDates.Local(request.At.Site.Now));
+    private static DateOnly? DayOf(DeskRequest request, ActivityView activity)
+    {
+        if (activity.Days.IsDefaultOrEmpty)
+        {
+            return null;
+        }
+
+        var chosen = HoursForm.Day(request.Query["dag"].ToString());
+        return chosen is { } day && activity.Days.Contains(day)
+            ? day
+            : activity.DayAt(NorwegianDates.Local(request.At.Site.Now));
+    }
 
     private static Task<Outcome<RegistrationView>> Tick(
         IActivityGrain activity,

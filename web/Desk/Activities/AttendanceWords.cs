@@ -106,17 +106,19 @@ internal static class AttendanceWords
             : $"{number} {words["ledige plasser er holdt av til folk fra", "ledige plassar er haldne av til folk frå", "free seats are kept for people from"]}";
 
         /// <summary>What organisers read about somebody who signed up again.</summary>
-        public string SignedUpAgain(RepeatedSignUp again, int party) =>
-            again.IsCancelled ? words[
+        public string SignedUpAgain(RepeatedSignUp again, int party) => again switch
+        {
+            { IsCancelled: true } => words[
                 "Meldte seg på en gang til, og av igjen. Spør om plassen skal bli ledig.",
                 "Melde seg på ein gong til, og av igjen. Spør om plassen skal bli ledig.",
-                "Signed up a second time, and cancelled that. Ask whether the seat should be freed."]
-            : again.Party != party ? words["Meldte seg på en gang til, da for", "Melde seg på ein gong til, då for", "Signed up a second time, then for"]
-                + $" {words.People(again.Party)}."
-            : words[
+                "Signed up a second time, and cancelled that. Ask whether the seat should be freed."],
+            _ when again.Party != party => words["Meldte seg på en gang til, da for", "Melde seg på ein gong til, då for", "Signed up a second time, then for"]
+                + $" {words.People(again.Party)}.",
+            _ => words[
                 "Meldte seg på en gang til, og har én plass.",
                 "Melde seg på ein gong til, og har éin plass.",
-                "Signed up a second time, and has one seat."];
+                "Signed up a second time, and has one seat."],
+        };
 
         public string IsNotHere => words["Angre", "Angre", "Undo"];
         public string HaveSignedOff => words["Kommer ikke likevel", "Kjem ikkje likevel", "Not coming after all"];

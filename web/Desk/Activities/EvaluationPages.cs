@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Evaluations;
+using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Updates;
@@ -87,17 +88,22 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
 
         if (request.Button is EvaluationButtons.Close or DeskButtons.Erase)
         {
-            var refusal =
-                request.Button == EvaluationButtons.Close
-                    ? (await evaluation.Close(request.Command(), cancellation)).Refusal
-                    : (
-                        await evaluation.Redact(
-                            request.Command(),
-                            request.Text("hva"),
-                            request.At.Words.ErasedByCentre,
-                            cancellation
-                        )
-                    ).Refusal;
+            Refusal? refusal;
+            if (request.Button == EvaluationButtons.Close)
+            {
+                refusal = (await evaluation.Close(request.Command(), cancellation)).Refusal;
+            }
+            else
+            {
+                var redacted = await evaluation.Redact(
+                    request.Command(),
+                    request.Text("hva"),
+                    request.At.Words.ErasedByCentre,
+                    cancellation
+                );
+                refusal = redacted.Refusal;
+            }
+
             var done = request.Button == DeskButtons.Erase ? SharedMessages.Deleted : null;
             return refusal is null
                 ? DeskResponse.To(request.Path, done)
@@ -109,24 +115,17 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
             Math.Clamp(request.Number("antall") ?? 1, 1, MostSlips),
             cancellation
         );
-        return codes.Succeeded
-            ? (
-                await Page(
-                    request,
-                    activity,
-                    [
-                        .. codes.Value.Select(code => new EvaluationSlip(
-                            code,
-                            QrCodes.Of($"{request.At.Site.Host}{ActivityPaths.EvaluationForm(activity.Id)}?kode={code}")
-                        )),
-                    ],
-                    cancellation
-                )
-            ) with
-            {
-                HasSaved = true,
-            }
-            : await Page(request.With(codes.Refusal), activity, [], cancellation);
+        if (!codes.Succeeded)
+        {
+            return await Page(request.With(codes.Refusal), activity, [], cancellation);
+        }
+
+        var slips = codes.Value.Select(code => new EvaluationSlip(
+            code,
+            QrCodes.Of($"{request.At.Site.Host}{ActivityPaths.EvaluationForm(activity.Id)}?kode={code}")
+        ));
+        var page = await Page(request, activity, [.. slips], cancellation);
+        return page with { HasSaved = true };
     }
 
     private async Task<DeskResponse> Ask(DeskRequest request, CancellationToken cancellation) =>

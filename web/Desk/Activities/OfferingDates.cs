@@ -28,16 +28,15 @@ internal static class OfferingDates
         }
 
         var midnight = NorwegianDates.Midnight(day.ToDateTime(default));
-        var date = (
-            await grains.OfferingQueries.DaysOf(
-                request.By,
-                request.Organisation,
-                midnight,
-                0,
-                int.MaxValue,
-                cancellation
-            )
-        ).Dates.FirstOrDefault(one => one.Offering!.Id == id && one.Day == day);
+        var days = await grains.OfferingQueries.DaysOf(
+            request.By,
+            request.Organisation,
+            midnight,
+            0,
+            int.MaxValue,
+            cancellation
+        );
+        var date = days.Dates.FirstOrDefault(one => one.Offering!.Id == id && one.Day == day);
         var place = offering.Facts.Place;
         var text = offering.Facts.Texts.FirstOrDefault();
         (string, StringValues)[] fields =

@@ -21,28 +21,27 @@ internal sealed class PartVersions(IGrainFactory grains) : IWrittenTogether
             request.Id<ActivityId>() is not { } id
             || (await grains.Activity(id).Standing(request.By, cancellation)).Value
                 is not { NotArranging: null } standing
-            || (await grains.Proceedings(id).Get(request.By, part, null, cancellation)).Value?.Part is not { } now
+            || (await grains.Proceedings(id).Get(request.By, part, null, cancellation)).Value?.Part is not { } current
         )
         {
             return null;
         }
 
         var texts = grains.Proceedings(id);
-        return new(now.Title, request.At.Links.Activity(id).Notes(ProceedingsPages.NameOf(part)), now.Version)
+        return new(current.Title, request.At.Links.Activity(id).Notes(ProceedingsPages.NameOf(part)), current.Version)
         {
             IsPublic = standing.IsReported,
             Before = async (before, limit) =>
             {
-                var last = (int)Math.Min(before - 1, now.Version);
-                return (
-                    await texts.Versions(
-                        request.By,
-                        part,
-                        Math.Max(0, last - limit),
-                        Math.Min(limit, last),
-                        cancellation
-                    )
-                )
+                var last = (int)Math.Min(before - 1, current.Version);
+                var versions = await texts.Versions(
+                    request.By,
+                    part,
+                    Math.Max(0, last - limit),
+                    Math.Min(limit, last),
+                    cancellation
+                );
+                return versions
                     .OrEmpty()
                     .Reverse()
                     .Select(version => new VersionInList(
@@ -60,15 +59,16 @@ internal sealed class PartVersions(IGrainFactory grains) : IWrittenTogether
                             Field.Text(words.Text, "tekst", then.Text),
                         ],
                         async (command, expected) =>
-                            (
-                                await texts.Write(
-                                    command,
-                                    part,
-                                    (int)expected,
-                                    new(then.Part.Title, then.Text),
-                                    cancellation
-                                )
-                            ).Refusal
+                        {
+                            var written = await texts.Write(
+                                command,
+                                part,
+                                (int)expected,
+                                new(then.Part.Title, then.Text),
+                                cancellation
+                            );
+                            return written.Refusal;
+                        }
                     ),
         };
     }

@@ -58,14 +58,18 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
         };
 
     /// <summary>Returns the text with a name in a URL.</summary>
-    public static PartId PartOf(string name) =>
-        name != Minutes
-        && PartId.TryFrom(
-            name.Split('-') is [var question, var table] ? $"groupwork/{question}/tables/{table}" : $"groupwork/{name}",
-            out var part
-        )
-            ? part
-            : PartId.Minutes;
+    public static PartId PartOf(string name)
+    {
+        if (name == Minutes)
+        {
+            return PartId.Minutes;
+        }
+
+        var id = name.Split('-') is [var question, var table]
+            ? $"groupwork/{question}/tables/{table}"
+            : $"groupwork/{name}";
+        return PartId.TryFrom(id, out var part) ? part : PartId.Minutes;
+    }
 
     /// <summary>The minutes and the group work, which are stored, and become public with the activity's report.</summary>
     public static async Task<PublicForm?> PublicWithReport(DeskRequest request, CancellationToken cancellation)

@@ -49,7 +49,8 @@ internal static partial class ProgrammeText
                 && DayOf(date, day, starts, ends, moved) is { } on
             )
             {
-                (day, rest) = (on, line[date.Length..]);
+                day = on;
+                rest = line[date.Length..];
             }
 
             if (rest.Length == 0)
@@ -68,9 +69,8 @@ internal static partial class ProgrammeText
             }
 
             var to = Clock(found, "to");
-            sessions.Add(
-                (day + from, to is null ? null : day + to + (to < from ? TimeSpan.FromDays(1) : TimeSpan.Zero), title)
-            );
+            var overnight = to < from ? TimeSpan.FromDays(1) : TimeSpan.Zero;
+            sessions.Add((day + from, to is null ? null : day + to + overnight, title));
         }
 
         // Without an end, a session lasts until the next one begins.

@@ -37,8 +37,8 @@ internal sealed class ServiceEvaluationPages(IGrainFactory grains, PageRenderer 
 
         var id = request.Made<ActivityId>("act");
         var words = request.At.Words;
-        var series =
-            $"{Series}{service}" is var name && name.Length > LongestSeries ? name[..LongestSeries].TrimEnd('-') : name;
+        var name = $"{Series}{service}";
+        var series = name.Length > LongestSeries ? name[..LongestSeries].TrimEnd('-') : name;
         ActivityProfile profile = new(
             ActivityKind.Dialogue,
             $"{words.GroupInterview} {request.At.Site.NameOf(service)}",

@@ -38,10 +38,10 @@ internal sealed class ProfileVersions(IGrainFactory grains) : IWrittenTogether
                 (await Versions(number + 1, 1)).First()?.Profile is not { } then
                     ? null
                     : new(form.TextsOf(then), async (command, expected) =>
-                        (
-                            await grain.Put(command with { Expected = expected }, form.Restore(then), cancellation)
-                        ).Refusal
-                    ),
+                    {
+                        var conditional = command with { Expected = expected };
+                        return (await grain.Put(conditional, form.Restore(then), cancellation)).Refusal;
+                    }),
         };
 
         Task<Outcome<ImmutableArray<CentreVersion>>> Versions(long before, int limit) =>

@@ -48,12 +48,12 @@ public sealed record ShownClosing(
     )
     {
         var first = from < request.At.Site.Today ? request.At.Site.Today : from;
-        var planned =
-            until < first || until > AgendaSelection.Latest || until.DayNumber - first.DayNumber > MostDays
-                ? []
-                : (
-                    await grains.AgendaQueries.OfStaff(request.By, request.Organisation, first, until, cancellation)
-                ).RemoveAll(it => it.Ends <= request.At.Site.Now);
+        var isOutOfRange =
+            until < first || until > AgendaSelection.Latest || until.DayNumber - first.DayNumber > MostDays;
+        var agenda = isOutOfRange
+            ? []
+            : await grains.AgendaQueries.OfStaff(request.By, request.Organisation, first, until, cancellation);
+        var planned = agenda.RemoveAll(it => it.Ends <= request.At.Site.Now);
         var mentions = await grains.Mentions.List(request.By, request.Organisation, state: null, cancellation);
         var borrowers = mentions.Select(it => it with { Days = [.. it.Days.Where(IsWithin)] });
         return new(
@@ -98,18 +98,17 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
         if (
             answer is not (ClosingButtons.GoAhead or ClosingButtons.Undo)
             || !OfferingId.TryFrom(request.Text("tilbud"), out var id)
-            || closing
-                .Dates.Where(date => date.Offering!.Id == id)
-                .Select(date => date.Day)
-                .Distinct()
-                .ToImmutableArray()
-                is not { IsEmpty: false } days
         )
         {
             return DeskResponse.To(here);
         }
 
-        if (request.Has(PersonalDataQuestion.Correct))
+        var days = closing
+            .Dates.Where(date => date.Offering!.Id == id)
+            .Select(date => date.Day)
+            .Distinct()
+            .ToImmutableArray();
+        if (days.IsEmpty || request.Has(PersonalDataQuestion.Correct))
         {
             return DeskResponse.To(here);
         }

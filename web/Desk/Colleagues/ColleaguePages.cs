@@ -56,17 +56,16 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
     private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
         var colleagues = await Load(request, cancellation);
-        return colleagues.Succeeded
-            ? await renderer.Desk<ColleaguesPage>(request.At, colleagues.Value)
-            : (
-                await renderer.Desk<ColleaguesPage>(
-                    request.At.With(colleagues.Refusal),
-                    new ColleaguesModel(Staff: [], Addresses: [])
-                )
-            ) with
-            {
-                Status = 403,
-            };
+        if (colleagues.Succeeded)
+        {
+            return await renderer.Desk<ColleaguesPage>(request.At, colleagues.Value);
+        }
+
+        var page = await renderer.Desk<ColleaguesPage>(
+            request.At.With(colleagues.Refusal),
+            new ColleaguesModel(Staff: [], Addresses: [])
+        );
+        return page with { Status = 403 };
     }
 
     private async Task<Outcome<ColleaguesModel>> Load(DeskRequest request, CancellationToken cancellation)
@@ -137,26 +136,34 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
                     keepsLeader: !request.By.IsOperator,
                     cancellation
                 );
-        return changed.Succeeded
-            ? DeskResponse.To(request.At.Links.Colleagues, SharedMessages.Saved)
-            : await List(
-                request.At.Words.RefusalOfRole(changed.Refusal) is { } text
-                    ? request.With(text)
-                    : request.With(changed.Refusal),
-                cancellation
-            );
+        if (changed.Succeeded)
+        {
+            return DeskResponse.To(request.At.Links.Colleagues, SharedMessages.Saved);
+        }
+
+        var refused = request.At.Words.RefusalOfRole(changed.Refusal) is { } text
+            ? request.With(text)
+            : request.With(changed.Refusal);
+        return await List(refused, cancellation);
     }
 
-    private async Task<DeskResponse> Link(DeskRequest it, PersonView person, CancellationToken cancellation)
+    private async Task<DeskResponse> Link(DeskRequest request, PersonView person, CancellationToken cancellation)
     {
-        var role = person.Authorities.FirstOrDefault(authority => authority.Organisation == it.Organisation)?.Role
+        var role = person.Authorities.FirstOrDefault(authority => authority.Organisation == request.Organisation)?.Role
             ?? Role.None;
-        KeyRequest request = new(it.At.Words.LinkLabel, it.Organisation, role, person.Id, Scopes: [], Expires: null)
+        KeyRequest key = new(
+            request.At.Words.LinkLabel,
+            request.Organisation,
+            role,
+            person.Id,
+            Scopes: [],
+            Expires: null
+        )
         {
             Purpose = KeyPurpose.SignInLink,
         };
-        var link = await grains.ApiKey(it.Made<KeyId>("key")).Issue(it.Command(":link"), request, cancellation);
-        return await HandOver(it, person.Details, link, cancellation);
+        var link = await grains.ApiKey(request.Made<KeyId>("key")).Issue(request.Command(":link"), key, cancellation);
+        return await HandOver(request, person.Details, link, cancellation);
     }
 
     private async Task<DeskResponse> HandOver(

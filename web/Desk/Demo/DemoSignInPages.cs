@@ -67,13 +67,16 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
         [
             .. outcomes.Select(it => it.Value).OfType<KeyView>().Where(it => it.Secret is not null),
         ];
-        return sessions.IsEmpty
-            ? Resume(request, links) ?? (await Ended(request)) with { Status = 401, CountsAsGuess = true }
-            : ToDesk(request, sessions[0].Request.Organisation!.Value) with
-            {
-                SignedIn = sessions[0],
-                AlsoSignedIn = sessions[1..],
-            };
+        if (sessions.IsEmpty)
+        {
+            return Resume(request, links) ?? (await Ended(request)) with { Status = 401, CountsAsGuess = true };
+        }
+
+        return ToDesk(request, sessions[0].Request.Organisation!.Value) with
+        {
+            SignedIn = sessions[0],
+            AlsoSignedIn = sessions[1..],
+        };
     }
 
     /// <summary>The links up to the first wrong code, so that a request is one guess. The page calls them examples, so others are left out.</summary>

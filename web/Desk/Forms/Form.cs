@@ -75,13 +75,13 @@ public abstract class Form
             .Where(it => it.Fold == fold);
 
     /// <summary>Says which text is too long; null if none is. What is stored already is never refused.</summary>
-    internal string? TooLong(DeskRequest request) =>
-        Inputs.FirstOrDefault(it =>
-            request.Text(it.Name, int.MaxValue).Length > it.MaxLength && it.IsChangedIn(request)
-        )
-            is { } input
-            ? $"{input.Label}: {request.At.Words.TooLong(new(input.MaxLength!.Value))}"
-            : null;
+    internal string? TooLong(DeskRequest request)
+    {
+        var input = Inputs.FirstOrDefault(field =>
+            request.Text(field.Name, int.MaxValue).Length > field.MaxLength && field.IsChangedIn(request)
+        );
+        return input is not null ? $"{input.Label}: {request.At.Words.TooLong(new(input.MaxLength!.Value))}" : null;
+    }
 
     /// <summary>What becomes public. A number or an address in a field of its own is meant to, and may be repeated in the texts.</summary>
     internal PublicForm PublicTexts(DeskRequest request)

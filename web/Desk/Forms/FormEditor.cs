@@ -134,12 +134,9 @@ internal sealed class FormEditor(
             var recent = (await history.Before(long.MaxValue, RecentVersions)).Select(it => it.Number);
             foreach (var number in recent.Prepend(request.Number(form.VersionName) ?? 0).Where(it => it > 0))
             {
-                if (
-                    (await history.Read(number))?.Fields.FirstOrDefault(it =>
-                        it.Digest.StartsWith(digest, StringComparison.Ordinal)
-                    ) is
-                    { } old
-                )
+                var version = await history.Read(number);
+                var old = version?.Fields.FirstOrDefault(it => it.Digest.StartsWith(digest, StringComparison.Ordinal));
+                if (old is not null)
                 {
                     return MergedText.Of(
                         await grains.VersionQueries.Merge(old.Shown.Trim('\n'), mine, theirs, cancellation)

@@ -67,11 +67,11 @@ public sealed class FormState(
                 key,
                 restored is null ? null : new(restored.Of.Number, restored.Version),
                 [
-                    .. inputs.Values.Select(it => new FieldBefore(
-                        it.Name,
-                        FormOrigin.IsText(it),
-                        DigestBefore(it),
-                        it.IsChoice
+                    .. inputs.Values.Select(input => new FieldBefore(
+                        input.Name,
+                        FormOrigin.IsText(input),
+                        DigestBefore(input),
+                        input.IsChoice
                     )),
                 ]
             );

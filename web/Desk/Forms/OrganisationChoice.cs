@@ -37,12 +37,12 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
         var regional = at.OtherRegionalCentres.ToHashSet();
         var members = at.Partners.Select(it => it.Value).ToHashSet();
         var all = field
-            .Options.Select(it => new OrganisationChoice(
-                it.Value,
-                it.Label,
-                regional.Contains(it.Value),
-                members.Contains(it.Value),
-                marked.Contains(it.Value)
+            .Options.Select(option => new OrganisationChoice(
+                option.Value,
+                option.Label,
+                regional.Contains(option.Value),
+                members.Contains(option.Value),
+                marked.Contains(option.Value)
             ))
             .ToList();
 

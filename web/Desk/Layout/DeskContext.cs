@@ -25,9 +25,12 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
 {
     /// <summary>The path of the caller's start page.</summary>
     public string Home =>
-        Organisation is { } organisation ? DeskLinks.Of(organisation).Home
-        : By.IsOperator ? DeskLinks.Operation
-        : Site.Links.Front;
+        Organisation switch
+        {
+            { } organisation => DeskLinks.Of(organisation).Home,
+            null when By.IsOperator => DeskLinks.Operation,
+            null => Site.Links.Front,
+        };
 
     /// <summary>The addresses below <see cref="Home"/>.</summary>
     internal DeskLinks Links => new(Home);

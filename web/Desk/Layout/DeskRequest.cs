@@ -157,9 +157,17 @@ public sealed record DeskRequest(
                 .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
                 .Distinct(StringComparer.Ordinal),
         ];
-        return lines.Any(it => it.Length > longest) ? throw new FieldTooLongException(longest)
-            : lines.Length > most ? throw new FieldTooLongException(most, isList: true)
-            : lines;
+        if (lines.Any(it => it.Length > longest))
+        {
+            throw new FieldTooLongException(longest);
+        }
+
+        if (lines.Length > most)
+        {
+            throw new FieldTooLongException(most, isList: true);
+        }
+
+        return lines;
     }
 
     /// <summary>Returns a whole number; null if it is invalid.</summary>

@@ -66,10 +66,9 @@ public sealed record DeskResponse
         var parts = documents
             .Select(it => Encoding.UTF8.GetString(it.AsSpan()).Split(["<body>", "</body>"], StringSplitOptions.None))
             .ToArray();
+        var head = parts[0][0];
         var page = $$$"""
-            {{{parts[0][
-                0
-            ]}}}<body><style>@media print {.back {display: none}} main + header {break-before: page}</style>
+            {{{head}}}<body><style>@media print {.back {display: none}} main + header {break-before: page}</style>
             <p class="back"><a href="{{{back}}}">{{{words.Back}}}</a> · {{{words.PrintFromMenu}}}</p>
             {{{string.Concat(parts.Select(it => it[1]))}}}</body></html>
             """;

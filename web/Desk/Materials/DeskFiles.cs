@@ -16,14 +16,13 @@ internal sealed class DeskFiles(IGrainFactory grains) : IDeskSection
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
-        int? number = int.TryParse(
+        var hasVersion = int.TryParse(
             request.Query[FileUrls.Version],
             NumberStyles.None,
             CultureInfo.InvariantCulture,
             out var wanted
-        )
-            ? wanted
-            : null;
+        );
+        int? number = hasVersion ? wanted : null;
         return
             request.Id<FileId>() is { } id
             && await grains.FileQueries.Serve(request.By, id, number, cancellation) is { } file

@@ -110,12 +110,12 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
 
     /// <summary>Adds to the texts that become public with a form those in its new files.</summary>
     /// <param name="form">The other texts.</param>
-    /// <param name="now">The files that are public already.</param>
+    /// <param name="published">The files that are public already.</param>
     /// <param name="chosen">The files after the form.</param>
     /// <param name="desk">The start page of the organisation's desk.</param>
     public async Task<PublicForm> In(
         PublicForm form,
-        ImmutableArray<AttachedFile> now,
+        ImmutableArray<AttachedFile> published,
         ImmutableArray<AttachedFile> chosen,
         string desk,
         CancellationToken cancellation
@@ -124,16 +124,16 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
             [
                 .. form.Texts,
                 // The name of a file can say something about somebody, too.
-                .. (await Texts([.. chosen.Except(now)], cancellation)).Select(it => new PublicText(
-                    $"{it.File.Name}\n{it.Text}",
-                    it.File.Name,
-                    FileUrls.OfVersion(it.File, desk)
+                .. (await Texts([.. chosen.Except(published)], cancellation)).Select(extracted => new PublicText(
+                    $"{extracted.File.Name}\n{extracted.Text}",
+                    extracted.File.Name,
+                    FileUrls.OfVersion(extracted.File, desk)
                 )),
             ],
-            [.. form.Before, .. (await Texts(now, cancellation)).Select(it => it.Text)]
+            [.. form.Before, .. (await Texts(published, cancellation)).Select(it => it.Text)]
         )
         {
-            NotableFiles = await Notable([.. chosen.Except(now)], cancellation),
+            NotableFiles = await Notable([.. chosen.Except(published)], cancellation),
         };
 
     /// <summary>The files that were not checked whole, or whose properties say what their pages do not.</summary>
@@ -217,8 +217,13 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
                 ? old
                 : null;
         var stored = await grains.FileQueries.StoreOnce(by, file.ToDraft(organisation, replaces), cancellation);
-        return !stored.Succeeded ? new(Wrong, $"{stored.Refusal.Code} {name}")
-            : replaces is { } before ? new($"{InPlaceOf}{before}", stored.Value.File.Id.Value)
+        if (!stored.Succeeded)
+        {
+            return new(Wrong, $"{stored.Refusal.Code} {name}");
+        }
+
+        return replaces is { } before
+            ? new($"{InPlaceOf}{before}", stored.Value.File.Id.Value)
             : new(Ids, stored.Value.File.Id.Value);
     }
 

@@ -39,11 +39,12 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
 
         var people = await AllPages.Read<RegistrationView>(
             async (last, limit) =>
-                (
-                    await grains
-                        .Activity(activity.Id)
-                        .VisibleRegistrations(request.By, state: null, last?.Id, limit, cancellation)
-                ).OrEmpty()
+            {
+                var page = await grains
+                    .Activity(activity.Id)
+                    .VisibleRegistrations(request.By, state: null, last?.Id, limit, cancellation);
+                return page.OrEmpty();
+            }
         );
         return new(activity, people.RemoveAll(it => it.State == RegistrationState.Cancelled));
     }

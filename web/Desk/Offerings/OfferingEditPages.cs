@@ -76,9 +76,14 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         if (stored.Saved is not { } before)
         {
             var offering = grains.Offering(request.Made<OfferingId>("off"));
-            return (
-                await offering.Create(request.Command(), request.Organisation, facts, publishes, cancellation)
-            ).Select(_ => ToList(request, done));
+            var created = await offering.Create(
+                request.Command(),
+                request.Organisation,
+                facts,
+                publishes,
+                cancellation
+            );
+            return created.Select(_ => ToList(request, done));
         }
 
         var saved = publishes
@@ -170,19 +175,20 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             && (await ShownClosing.Read(grains, request, day, day, cancellation)).Dates.Any(date =>
                 date.Offering!.Id == saved.Id && ShownClosing.IsAffected(date)
             );
-        return isClosed
-            ? DeskResponse.To(ShownClosing.AddressOf(request.At, day, day), OfferingMessages.SavedButClosed)
-            : Back(
-                request,
-                answer switch
-                {
-                    OfferingDateButtons.Undo => OfferingMessages.Undone,
-                    OfferingDateButtons.AsUsual => SharedMessages.Saved,
-                    OfferingDateButtons.ChangeTime => OfferingMessages.TimeChanged,
-                    OfferingDateButtons.GoAhead => OfferingMessages.GoesAhead,
-                    _ => OfferingMessages.DateCancelled,
-                }
-            );
+        if (isClosed)
+        {
+            return DeskResponse.To(ShownClosing.AddressOf(request.At, day, day), OfferingMessages.SavedButClosed);
+        }
+
+        var message = answer switch
+        {
+            OfferingDateButtons.Undo => OfferingMessages.Undone,
+            OfferingDateButtons.AsUsual => SharedMessages.Saved,
+            OfferingDateButtons.ChangeTime => OfferingMessages.TimeChanged,
+            OfferingDateButtons.GoAhead => OfferingMessages.GoesAhead,
+            _ => OfferingMessages.DateCancelled,
+        };
+        return Back(request, message);
     }
 
     /// <summary>Notes how many people came on the days that the page lists. An empty field changes nothing.</summary>
@@ -247,9 +253,12 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
                     .Offering(saved.Id)
                     .Redact(request.Command(), request.At.Words.ErasedByCentre, cancellation)
                 : await grains.Offering(saved.Id).Move(request.Command(), to, cancellation);
-        return !moved.Succeeded ? await Show(request.With(moved.Refusal), cancellation)
-            : to == OfferingState.Ended ? ToList(request, done)
-            : ToPage(request, done);
+        if (!moved.Succeeded)
+        {
+            return await Show(request.With(moved.Refusal), cancellation);
+        }
+
+        return to == OfferingState.Ended ? ToList(request, done) : ToPage(request, done);
     }
 
     private static DeskResponse ToList(DeskRequest request, DeskMessage? done = null) =>

@@ -187,7 +187,12 @@ internal static class OfferingEditWords
 
         /// <summary>How often a time returns, as the form has it.</summary>
         public string HowOftenOf(WeeklyTime? time) =>
-            time?.OfMonth is { } week ? words.Of(week) : time?.Every == 2 ? words.OtherWeeks : words.EveryWeek;
+            time switch
+            {
+                { OfMonth: { } week } => words.Of(week),
+                { Every: 2 } => words.OtherWeeks,
+                _ => words.EveryWeek,
+            };
 
         /// <summary>Says what matters to people who want to come, e.g. "Bare kom · Gratis · For alle · Storgata 1, 2317 Hamar".</summary>
         public string Summary(OfferingFacts facts) => string.Join(" · ", new[]

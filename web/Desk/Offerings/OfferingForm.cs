@@ -168,8 +168,8 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
                 (it, typed) => it with { ForWhom = typed.Choices<ForWhom>("for", names.Of) }
             )
             .Text(OfferingFactsFields.Price, words.WhatItCosts, "pris")
-            .Text(OfferingFactsFields.FirstTime, words.TheFirstTime, "forste-gang", it =>
-                it with
+            .Text(OfferingFactsFields.FirstTime, words.TheFirstTime, "forste-gang", field =>
+                field with
                 {
                     Placeholder = words.TheFirstTimeExample,
                 }
@@ -254,18 +254,32 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
         var isOnline = request.Has("nett");
         var movesOnline = isOnline && (Saved is null || Facts.Place.Town is not null);
         var town = isOnline ? null : typed.Place.Town ?? (Saved is null ? Facts.Place.Town : null);
-        var error =
-            texts.IsEmpty ? words.RefusalOf("offering.no_text")
-            : hasError && !isOnRequest ? words.NoDayOrTime
-            : times.IsEmpty && !isOnRequest && !isDraft ? words.NoDayYet
-            : (first is null && request.Line("forste-dag").Length > 0)
-            || (last is null && request.Line("siste-dag").Length > 0)
-                ? words.NoSuchDay
-            : town is null && !isOnline ? words.NoTownYet
-            : null;
-        if (error is not null)
+        if (texts.IsEmpty)
         {
-            return (null, error);
+            return (null, words.RefusalOf("offering.no_text"));
+        }
+
+        if (hasError && !isOnRequest)
+        {
+            return (null, words.NoDayOrTime);
+        }
+
+        if (times.IsEmpty && !isOnRequest && !isDraft)
+        {
+            return (null, words.NoDayYet);
+        }
+
+        if (
+            (first is null && request.Line("forste-dag").Length > 0)
+            || (last is null && request.Line("siste-dag").Length > 0)
+        )
+        {
+            return (null, words.NoSuchDay);
+        }
+
+        if (town is null && !isOnline)
+        {
+            return (null, words.NoTownYet);
         }
 
         return (
@@ -442,12 +456,28 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
     /// <summary>What a title says about the kind of offering.</summary>
     private static OfferingKind KindOf(string title)
     {
-        bool Says(params string[] words) => words.Any(it => title.Contains(it, StringComparison.OrdinalIgnoreCase));
-        return Says("selvhjelp", "sjølvhjelp", "self-help", "self help") ? OfferingKind.SelfHelpGroup
-            : Says("kurs", "course") ? OfferingKind.Course
-            : Says("likeperson", "likemann", "peer support") ? OfferingKind.PeerSupport
-            : Says("følge", "recoverykontakt") ? OfferingKind.RecoveryContact
-            : Says("gruppe", "group") ? OfferingKind.OpenGroup
-            : OfferingKind.DropIn;
+        bool Mentions(params string[] words) => words.Any(it => title.Contains(it, StringComparison.OrdinalIgnoreCase));
+
+        if (Mentions("selvhjelp", "sjølvhjelp", "self-help", "self help"))
+        {
+            return OfferingKind.SelfHelpGroup;
+        }
+
+        if (Mentions("kurs", "course"))
+        {
+            return OfferingKind.Course;
+        }
+
+        if (Mentions("likeperson", "likemann", "peer support"))
+        {
+            return OfferingKind.PeerSupport;
+        }
+
+        if (Mentions("følge", "recoverykontakt"))
+        {
+            return OfferingKind.RecoveryContact;
+        }
+
+        return Mentions("gruppe", "group") ? OfferingKind.OpenGroup : OfferingKind.DropIn;
     }
 }

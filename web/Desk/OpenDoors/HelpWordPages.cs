@@ -108,22 +108,25 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
     /// </summary>
     private static int IndexOf(DeskRequest request, ImmutableArray<HelpEntry> entries)
     {
-        var nothing = FieldsOf(null, request.At).Select(Signed).ToHashSet();
+        var nothing = FieldsOf(null, request.At).Select(DigestOf).ToHashSet();
         var fields = request.Text(FormMerge.Base).Split(' ').Except(nothing).ToHashSet();
         var number = request.Number("nummer") ?? entries.Length;
         var alike = entries
             .Select(
                 (entry, i) =>
-                    (Index: i, Same: FieldsOf(entry, request.At).Count(field => fields.Contains(Signed(field))))
+                    (Index: i, Same: FieldsOf(entry, request.At).Count(field => fields.Contains(DigestOf(field))))
             )
             .OrderByDescending(one => one.Same)
             .ThenBy(one => Math.Abs(one.Index - number))
             .FirstOrDefault();
-        return alike.Same > 0 ? alike.Index
-            : request.Has(FormMerge.Base) ? entries.Length
-            : Math.Min(number, entries.Length);
+        if (alike.Same > 0)
+        {
+            return alike.Index;
+        }
 
-        static string Signed(Field field) => FormMerge.BaseOf([field]);
+        return request.Has(FormMerge.Base) ? entries.Length : Math.Min(number, entries.Length);
+
+        static string DigestOf(Field field) => FormMerge.BaseOf([field]);
     }
 
     /// <summary>Reads an entry; null if it leads nowhere.</summary>
@@ -159,12 +162,27 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
     }
 
     /// <summary>What somebody typed: a number, an address, or a centre by its name.</summary>
-    private static (HelpKind Kind, string Target)? Target(DeskContext at, string typed) =>
-        typed.All(it => char.IsAsciiDigit(it) || it is ' ' or '+') ? (HelpKind.Telephone, typed)
-        : typed[0] == '/' || typed.Contains("://", StringComparison.Ordinal) ? (HelpKind.Page, typed)
-        : typed.StartsWith("www.", StringComparison.OrdinalIgnoreCase) ? (HelpKind.Page, $"https://{typed}")
-        : at.Site.Centres.FirstOrDefault(it => IsCalled(it, typed)) is { } centre ? (HelpKind.Centre, centre.Id.Value)
-        : null;
+    private static (HelpKind Kind, string Target)? Target(DeskContext at, string typed)
+    {
+        if (typed.All(it => char.IsAsciiDigit(it) || it is ' ' or '+'))
+        {
+            return (HelpKind.Telephone, typed);
+        }
+
+        if (typed[0] == '/' || typed.Contains("://", StringComparison.Ordinal))
+        {
+            return (HelpKind.Page, typed);
+        }
+
+        if (typed.StartsWith("www.", StringComparison.OrdinalIgnoreCase))
+        {
+            return (HelpKind.Page, $"https://{typed}");
+        }
+
+        return at.Site.Centres.FirstOrDefault(it => IsCalled(it, typed)) is { } centre
+            ? (HelpKind.Centre, centre.Id.Value)
+            : null;
+    }
 
     private static bool IsCalled(CentreView centre, string typed) =>
         centre.Id.Value == typed || string.Equals(centre.Profile.Name, typed, StringComparison.OrdinalIgnoreCase);

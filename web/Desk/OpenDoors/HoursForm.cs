@@ -80,7 +80,8 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
                 (Time(request.Line(starts)), End(request.Line(ends))) == (TimeOn(day)?.Starts, TimeOn(day)?.Ends);
             if (index < Workdays && isUnchanged && !IsEmpty(request, AllStart, AllEnd))
             {
-                (starts, ends) = (AllStart, AllEnd);
+                starts = AllStart;
+                ends = AllEnd;
             }
 
             if (IsEmpty(request, starts, ends))
@@ -113,9 +114,13 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
             OnHolidays = request.Has("helligdag"),
         };
         week = request.Form["bort"].Contains(Period) ? WithoutPeriod(week, today) : week;
-        return IsEmpty(request, $"{Starts}ny", $"{Ends}ny") ? week
-            : TimesIn(request, $"{Starts}ny", $"{Ends}ny") is { } more
-                ? WithMore(week, more, DaysIn(request), request.Text("ofte"), today)
+        if (IsEmpty(request, $"{Starts}ny", $"{Ends}ny"))
+        {
+            return week;
+        }
+
+        return TimesIn(request, $"{Starts}ny", $"{Ends}ny") is { } more
+            ? WithMore(week, more, DaysIn(request), request.Text("ofte"), today)
             : null;
     }
 
@@ -152,8 +157,8 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
                 ),
                 WithStepFree
             )
-            .Text(CentreHoursFields.FirstVisit, words.FirstVisit, "forste", it =>
-                it with
+            .Text(CentreHoursFields.FirstVisit, words.FirstVisit, "forste", field =>
+                field with
                 {
                     Placeholder = words.FirstVisitExample,
                 }
@@ -272,15 +277,21 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
         (MondayOf(one).DayNumber - MondayOf(other).DayNumber) / Days.Length % 2 == 0;
 
     /// <summary>Lets the times apply from now on. Those of every second week stay in the same weeks.</summary>
-    private static WeeklyTimes WithoutPeriod(WeeklyTimes week, DateOnly today) =>
-        week with
+    private static WeeklyTimes WithoutPeriod(WeeklyTimes week, DateOnly today)
+    {
+        if (week.From is not { } first || first <= today)
         {
-            Until = null,
-            From =
-                week.From is not { } first || first <= today ? week.From
-                : week.Times.All(it => it.Every == 1) ? null
-                : MondayOf(today).AddDays(AreTwoWeeksApart(first, today) ? 0 : -Days.Length),
-        };
+            return week with { Until = null };
+        }
+
+        if (week.Times.All(it => it.Every == 1))
+        {
+            return week with { Until = null, From = null };
+        }
+
+        var monday = MondayOf(today).AddDays(AreTwoWeeksApart(first, today) ? 0 : -Days.Length);
+        return week with { Until = null, From = monday };
+    }
 
     /// <summary>Adds a time. Every second week counts from the week of the first day, which moves only if that changes no other time.</summary>
     private WeeklyTimes WithMore(

@@ -41,33 +41,43 @@ internal static class OtherDaysForm
             .Select(field => HoursForm.TimesIn(request, field.Starts, field.Ends))
             .ToArray();
         ImmutableArray<TimeOfDay> times = [.. typed.OfType<TimeOfDay>()];
-        var error =
-            answer == HoursButtons.Closed && typed.Length > 0 ? words.ClosedWithTimes
-            : times.Length < typed.Length || (answer == HoursButtons.OtherTimes && times.IsEmpty) ? words.NoSuchTime
-            : null;
+        if (answer == HoursButtons.Closed && typed.Length > 0)
+        {
+            return (null, words.ClosedWithTimes);
+        }
+
+        if (times.Length < typed.Length || (answer == HoursButtons.OtherTimes && times.IsEmpty))
+        {
+            return (null, words.NoSuchTime);
+        }
+
         bool? onClosedDays = request.Has(ClosedDays) ? request.Text(ClosedDays) == HoursButtons.AllDays : null;
-        return error is not null
-            ? (null, error)
-            : (
-                new(
-                    date,
-                    until == date ? null : until,
-                    times,
-                    AsUsual: answer == HoursButtons.AsUsual,
-                    Reason: answer == HoursButtons.AsUsual ? null : request.LineOrNull("grunn"),
-                    OnClosedDays: onClosedDays
-                ),
-                null
-            );
+        WeeklyException exception = new(
+            date,
+            until == date ? null : until,
+            times,
+            AsUsual: answer == HoursButtons.AsUsual,
+            Reason: answer == HoursButtons.AsUsual ? null : request.LineOrNull("grunn"),
+            OnClosedDays: onClosedDays
+        );
+        return (exception, null);
     }
 
     /// <summary>The times after a button in the list. An exception that a colleague has removed meanwhile stays away.</summary>
-    public static WeeklyTimes Changed(DeskRequest request, WeeklyTimes week) =>
-        week.Exceptions.FirstOrDefault(one => NameOf(one) == request.Text(request.Has(Remove) ? Remove : Widen))
-            is not { } exception
-            ? week
-        : request.Has(Remove) ? week.Without(exception.Date, exception.Until)
-        : week.With(exception with { OnClosedDays = true });
+    public static WeeklyTimes Changed(DeskRequest request, WeeklyTimes week)
+    {
+        var chosen = week.Exceptions.FirstOrDefault(one =>
+            NameOf(one) == request.Text(request.Has(Remove) ? Remove : Widen)
+        );
+        if (chosen is not { } exception)
+        {
+            return week;
+        }
+
+        return request.Has(Remove)
+            ? week.Without(exception.Date, exception.Until)
+            : week.With(exception with { OnClosedDays = true });
+    }
 
     /// <summary>Names an exception by its days.</summary>
     public static string NameOf(WeeklyException exception) =>

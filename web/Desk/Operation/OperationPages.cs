@@ -153,10 +153,8 @@ internal sealed class OperationPages(
             return await Show(request.With(request.At.Words.RefusalOf("precondition.exists")), cancellation);
         }
 
-        var kind =
-            request.Text("slag") is var chosen && request.At.Words.OrganisationKinds.Any(it => it.Kind == chosen)
-                ? chosen
-                : "ngo";
+        var chosen = request.Text("slag");
+        var kind = request.At.Words.OrganisationKinds.Any(it => it.Kind == chosen) ? chosen : "ngo";
         var made = await grains
             .Member(id)
             .Put(request.Command(expected: 0), new(kind, name, request.LineOrNull("nummer", 20), null), cancellation);
@@ -174,13 +172,20 @@ internal sealed class OperationPages(
         }
 
         var revoked = await grains.ApiKey(id).Revoke(request.Command(), cancellation);
-        return !revoked.Succeeded ? await Show(request.With(revoked.Refusal), cancellation)
-            : id == request.By.Key
-                ? DeskResponse.To(DeskLinks.SignIn, SignInMessages.SignedOut) with
-                {
-                    Ended = [.. request.Sessions.Where(session => session.Organisation is null)],
-                }
-            : DeskResponse.To(DeskLinks.Operation, SharedMessages.Saved);
+        if (!revoked.Succeeded)
+        {
+            return await Show(request.With(revoked.Refusal), cancellation);
+        }
+
+        if (id == request.By.Key)
+        {
+            return DeskResponse.To(DeskLinks.SignIn, SignInMessages.SignedOut) with
+            {
+                Ended = [.. request.Sessions.Where(session => session.Organisation is null)],
+            };
+        }
+
+        return DeskResponse.To(DeskLinks.Operation, SharedMessages.Saved);
     }
 
     private static ImmutableArray<KeyView> OfPrograms(ImmutableArray<KeyView> keys, DateTimeOffset now) =>

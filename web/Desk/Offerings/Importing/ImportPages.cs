@@ -117,16 +117,17 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
             _ => null,
         };
         var list = ImportedList.None with { Text = text };
-        return lack is not null
-            ? (list, lack)
-            : (
-                list with
-                {
-                    Notes = [.. words.NotesOn(table!, file)],
-                    Rows = await Rows(request, list, table!, cancellation),
-                },
-                null
-            );
+        if (lack is not null)
+        {
+            return (list, lack);
+        }
+
+        var filled = list with
+        {
+            Notes = [.. words.NotesOn(table!, file)],
+            Rows = await Rows(request, list, table!, cancellation),
+        };
+        return (filled, null);
     }
 
     private async Task<ImmutableArray<ImportedRow>> Rows(
@@ -184,26 +185,28 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
         );
     }
 
-    private async Task<PublicForm?> Public(DeskRequest request, CancellationToken cancellation) =>
-        request.Button != ImportButtons.Publish
-            ? null
-            : PublicForm.Of(
-                [],
-                (await Read(request, cancellation))
-                    .List.Rows.Where(row => row.State == ImportedState.Ready)
-                    .Select(row =>
-                        string.Join(
-                            "\n\n",
-                            new[]
-                            {
-                                PublicForm.TextOf(row.Facts!.Texts[0]),
-                                row.Facts.Price,
-                                row.Facts.Place.Venue,
-                                row.Facts.Place.Address,
-                            }.OfType<string>()
-                        )
-                    )
-            );
+    private async Task<PublicForm?> Public(DeskRequest request, CancellationToken cancellation)
+    {
+        if (request.Button != ImportButtons.Publish)
+        {
+            return null;
+        }
+
+        var (list, _) = await Read(request, cancellation);
+        var texts = list
+            .Rows.Where(row => row.State == ImportedState.Ready)
+            .Select(row =>
+                new[]
+                {
+                    PublicForm.TextOf(row.Facts!.Texts[0]),
+                    row.Facts.Price,
+                    row.Facts.Place.Venue,
+                    row.Facts.Place.Address,
+                }
+            )
+            .Select(parts => string.Join("\n\n", parts.OfType<string>()));
+        return PublicForm.Of([], texts);
+    }
 
     /// <summary>Shows the list as it was read. Corrections in the form may be those of another list, so the rows show their own.</summary>
     private Task<DeskResponse> Page(DeskContext at, ImportedList list)
