@@ -35,11 +35,12 @@ internal sealed class PersonalDataGate(IGrainFactory grains, PageRenderer render
             .. files.Select(it => it.Properties.Id.Value),
         ];
         PersonalDataQuestion question = new(request.Path, [.. request.Form], [.. passages], asked) { Files = files };
-        return asked.IsEmpty
-            ? null
-            : await renderer.Desk<PersonalDataPage>(request.At, question) with
-            {
-                Status = StatusCodes.Status422UnprocessableEntity,
-            };
+        if (asked.IsEmpty)
+        {
+            return null;
+        }
+
+        var page = await renderer.Desk<PersonalDataPage>(request.At, question);
+        return page with { Status = StatusCodes.Status422UnprocessableEntity };
     }
 }

@@ -65,23 +65,22 @@ public sealed record MarkedPassage(
     public static IEnumerable<MarkedPassage> In(string text, IEnumerable<(FindingKind Kind, int From, int To)> findings)
     {
         List<(int From, int To, List<(FindingKind Kind, int From, int To)> Found)> parts = [];
-        foreach (
-            var it in findings
-                .Where(it => it.From >= 0 && it.From < it.To && it.To <= text.Length)
-                .OrderBy(it => it.From)
-        )
+        var ordered = findings
+            .Where(it => it.From >= 0 && it.From < it.To && it.To <= text.Length)
+            .OrderBy(it => it.From);
+        foreach (var finding in ordered)
         {
-            var from = Math.Max(text.LastIndexOf('\n', it.From) + 1, it.From - Around);
-            var end = text.IndexOf('\n', it.To);
-            var to = Math.Min(end < 0 ? text.Length : end, it.To + Around);
+            var from = Math.Max(text.LastIndexOf('\n', finding.From) + 1, finding.From - Around);
+            var end = text.IndexOf('\n', finding.To);
+            var to = Math.Min(end < 0 ? text.Length : end, finding.To + Around);
             if (parts.Count > 0 && from <= parts[^1].To)
             {
-                parts[^1].Found.Add(it);
+                parts[^1].Found.Add(finding);
                 parts[^1] = parts[^1] with { To = Math.Max(to, parts[^1].To) };
             }
             else
             {
-                parts.Add((from, to, [it]));
+                parts.Add((from, to, [finding]));
             }
         }
 

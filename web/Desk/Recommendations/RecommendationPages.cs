@@ -98,20 +98,17 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
             request.Text(Field("ord", number), RecommendationAnswerLimits.Text),
             HoursForm.Day(request.Line(Field("igjen", number)))
         );
-        var outcome = isAnswer
-            ? await grains
-                .Recommendations(id)
-                .Answer(request.Command(), number, answer, request.ErasesEarlier, cancellation)
-            : await grains
-                .Recommendations(id)
-                .See(
-                    request.Command(),
-                    number,
-                    request.Text(Field("sett", number), CommandTextLimits.Observation),
-                    HoursForm.Day(request.Line(Field("neste", number))),
-                    request.ErasesEarlier,
-                    cancellation
-                );
+        var grain = grains.Recommendations(id);
+        var command = request.Command();
+        if (isAnswer)
+        {
+            var answered = await grain.Answer(command, number, answer, request.ErasesEarlier, cancellation);
+            return await After(request, id, answered, cancellation);
+        }
+
+        var observation = request.Text(Field("sett", number), CommandTextLimits.Observation);
+        var nextDay = HoursForm.Day(request.Line(Field("neste", number)));
+        var outcome = await grain.See(command, number, observation, nextDay, request.ErasesEarlier, cancellation);
         return await After(request, id, outcome, cancellation);
     }
 

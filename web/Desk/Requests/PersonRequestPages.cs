@@ -65,24 +65,33 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
     {
         var subject = SubjectIn(request);
         var data = await Asked(request).Show(Unnamed(request), subject, cancellation);
-        return !data.Succeeded ? await Search(request.With(data.Refusal), null)
-            : (
-                data.Value.Person?.Details?.Name
-                ?? data.Value.Registrations.FirstOrDefault()?.Registration.Details?.Name
-            )
-                is not { } name
-                ? DeskResponse.To(request.At.Links.PersonRequests)
+        if (!data.Succeeded)
+        {
+            return await Search(request.With(data.Refusal), null);
+        }
+
+        var name = data.Value.Person?.Details?.Name
+            ?? data.Value.Registrations.FirstOrDefault()?.Registration.Details?.Name;
+        return name is null
+            ? DeskResponse.To(request.At.Links.PersonRequests)
             : await renderer.Desk<StoredDataPage>(request.At, new StoredDataModel(name, subject, data.Value));
     }
 
     private async Task<DeskResponse> Erase(DeskRequest request, CancellationToken cancellation)
     {
         var left = await Asked(request).Erase(request.Command(), SubjectIn(request), cancellation);
-        return left.Refusal?.Code == "request.last_leader"
-                ? await Search(request.With(request.At.Words.RefusalOf("staff.last_leader")), null)
-            : !left.Succeeded ? await Search(request.With(left.Refusal), null)
-            : left.Value is { Person: null, Registrations.IsEmpty: true }
-                ? DeskResponse.To(request.At.Links.PersonRequests, SharedMessages.Deleted)
+        if (left.Refusal?.Code == "request.last_leader")
+        {
+            return await Search(request.With(request.At.Words.RefusalOf("staff.last_leader")), null);
+        }
+
+        if (!left.Succeeded)
+        {
+            return await Search(request.With(left.Refusal), null);
+        }
+
+        return left.Value is { Person: null, Registrations.IsEmpty: true }
+            ? DeskResponse.To(request.At.Links.PersonRequests, SharedMessages.Deleted)
             : await Search(request.With(request.At.Words.SomethingIsLeft), null);
     }
 

@@ -181,10 +181,10 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
             : null;
         var kind = consultation?.Profile.Kind
             ?? Enum.GetValues<JointTextKind>()
-                .FirstOrDefault(it =>
+                .FirstOrDefault(candidate =>
                     request
                         .Path.TrimEnd('/')
-                        .EndsWith(DeskLinks.Relative.NewJointText(it), StringComparison.OrdinalIgnoreCase)
+                        .EndsWith(DeskLinks.Relative.NewJointText(candidate), StringComparison.OrdinalIgnoreCase)
                 );
         var networks = await LabelFields.Choice(request, consultation?.Profile, cancellation);
         var form = ConsultationForm.Of(request.At, consultation, kind, networks);
@@ -222,13 +222,9 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         Moment? settled = model.Consultation is { Response: ResponseState.Submitted } sent
             ? new(sent.Deadline, null)
             : null;
-        if (
-            (
-                DeadlineFields.Main.Read(request, model.Consultation?.Deadline)
-                ?? (isOral ? request.Time("tid") : settled)
-            )
-            is not { } deadline
-        )
+        var givenDeadline = DeadlineFields.Main.Read(request, model.Consultation?.Deadline)
+            ?? (isOral ? request.Time("tid") : settled);
+        if (givenDeadline is not { } deadline)
         {
             return DeskWords.Unreadable(isOral ? request.At.Words.GiveTimeOrDeadline : request.At.Words.GiveDate);
         }

@@ -173,28 +173,26 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
     private async Task<ResponseContact> Contact(DeskRequest request, CancellationToken cancellation)
     {
         var centre = request.At.Site.Centres.FirstOrDefault(one => one.Id == request.Organisation)?.Profile.Contact;
-        var staff = (
-            await grains.PersonQueries.Staff(request.By, request.Organisation, null, AtOnce, cancellation)
-        ).Value;
+        var found = await grains.PersonQueries.Staff(request.By, request.Organisation, null, AtOnce, cancellation);
+        var staff = found.Value;
         var name = staff.IsDefault ? null : staff.FirstOrDefault(one => one.Person == request.By.Person)?.Details?.Name;
         return new(name, centre?.Telephone, centre?.Email);
     }
 
-    private async Task<ImmutableArray<OrganisationId>> Coordinators(
-        DeskRequest request,
-        CancellationToken cancellation
-    ) =>
-        request.At.Site.NationalNetwork is { } national
-            ?
-            [
-                .. from one in await grains.NetworkQueries.Members(
-                    national.Id,
-                    new(MembershipState.Active, "coordinator"),
-                    null,
-                    AtOnce,
-                    cancellation
-                )
-                select one.Member,
-            ]
-            : [];
+    private async Task<ImmutableArray<OrganisationId>> Coordinators(DeskRequest request, CancellationToken cancellation)
+    {
+        if (request.At.Site.NationalNetwork is not { } national)
+        {
+            return [];
+        }
+
+        var memberships = await grains.NetworkQueries.Members(
+            national.Id,
+            new(MembershipState.Active, "coordinator"),
+            null,
+            AtOnce,
+            cancellation
+        );
+        return [.. memberships.Select(it => it.Member)];
+    }
 }

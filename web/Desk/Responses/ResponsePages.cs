@@ -75,14 +75,14 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             SectionButtons.MoveUp => response,
             _ => request.At.Words.UnknownButton,
         };
-        return arranged.Succeeded
-            ? DeskResponse.To(
-                request.At.Links.Response(id),
-                request.Button == SectionButtons.Delete
-                    ? ResponseMessages.SectionDeleted
-                    : ResponseMessages.SectionMoved
-            )
-            : await Show(request.With(arranged.Refusal), cancellation);
+        if (!arranged.Succeeded)
+        {
+            return await Show(request.With(arranged.Refusal), cancellation);
+        }
+
+        var message =
+            request.Button == SectionButtons.Delete ? ResponseMessages.SectionDeleted : ResponseMessages.SectionMoved;
+        return DeskResponse.To(request.At.Links.Response(id), message);
     }
 
     private async Task<DeskResponse> ChangeParties(
@@ -116,24 +116,19 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                     Days("signering", consultation.Rule.SignOffStopDays),
                     consultation.Rule.ReminderDays
                 );
-                return (
-                    await grain.Change(
-                        request.Command(),
-                        null,
-                        new(
-                            Title: null,
-                            Issuer: null,
-                            Reference: null,
-                            Deadline: null,
-                            Documents: null,
-                            Questions: null,
-                            rule
-                        ),
-                        cancellation
-                    )
-                ).Refusal;
+                ConsultationChange change = new(
+                    Title: null,
+                    Issuer: null,
+                    Reference: null,
+                    Deadline: null,
+                    Documents: null,
+                    Questions: null,
+                    rule
+                );
+                var changed = await grain.Change(request.Command(), null, change, cancellation);
+                return changed.Refusal;
 
-                int Days(string field, int now) =>
+                int Days(string field, int current) =>
                     DateOnly.TryParseExact(
                         request.Text(field),
                         "yyyy-MM-dd",
@@ -142,7 +137,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                         out var day
                     )
                         ? deadline.DayNumber - day.DayNumber
-                        : now;
+                        : current;
             },
             cancellation
         );

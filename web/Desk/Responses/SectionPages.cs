@@ -66,8 +66,8 @@ public sealed record SectionModel(
             History = new(SectionVersions.Name, Consultation.Id.Value, $"{Number}"),
         };
         form.Text(SectionTextFields.Title, at.Words.Title, "tittel-del", it => MayWrite ? it : null)
-            .Text(SectionTextFields.Text, at.Words.Text, SectionPages.TextField, it =>
-                it with
+            .Text(SectionTextFields.Text, at.Words.Text, SectionPages.TextField, input =>
+                input with
                 {
                     Type = InputType.Editor,
                     Language = Response.Language,

@@ -39,15 +39,14 @@ internal sealed class SectionVersions(IGrainFactory grains) : IWrittenTogether
             Before = async (before, limit) =>
             {
                 var last = (int)Math.Min(before - 1, section.Version);
-                return (
-                    await consultation.SectionVersions(
-                        request.By,
-                        number,
-                        Math.Max(0, last - limit),
-                        Math.Min(limit, last),
-                        cancellation
-                    )
-                )
+                var versions = await consultation.SectionVersions(
+                    request.By,
+                    number,
+                    Math.Max(0, last - limit),
+                    Math.Min(limit, last),
+                    cancellation
+                );
+                return versions
                     .OrEmpty()
                     .Reverse()
                     .Select(one => new VersionInList(
@@ -56,27 +55,35 @@ internal sealed class SectionVersions(IGrainFactory grains) : IWrittenTogether
                         one.IsErased
                     ));
             },
-            Read = async version =>
-                (await consultation.SectionAt(request.By, number, (int)version, cancellation)).Value is not { } then
-                || IsErased(then)
-                    ? null
-                    : new(
-                        [
-                            Field.Line(request.At.Words.Title, "tittel", then.Section.Title),
-                            Field.Text(request.At.Words.Text, "tekst", then.Text),
-                        ],
-                        async (command, expected) =>
-                            (
-                                await consultation.WriteSection(
-                                    command,
-                                    number,
-                                    (int)expected,
-                                    new(then.Section.Title, then.Text, null),
-                                    cancellation
-                                )
-                            ).Refusal
-                    ),
+            Read = Read,
         };
+
+        async Task<EarlierText?> Read(long version)
+        {
+            var found = await consultation.SectionAt(request.By, number, (int)version, cancellation);
+            if (found.Value is not { } earlier || IsErased(earlier))
+            {
+                return null;
+            }
+
+            return new(
+                [
+                    Field.Line(request.At.Words.Title, "tittel", earlier.Section.Title),
+                    Field.Text(request.At.Words.Text, "tekst", earlier.Text),
+                ],
+                async (command, expected) =>
+                {
+                    var written = await consultation.WriteSection(
+                        command,
+                        number,
+                        (int)expected,
+                        new(earlier.Section.Title, earlier.Text, null),
+                        cancellation
+                    );
+                    return written.Refusal;
+                }
+            );
+        }
     }
 
     private static bool IsErased(SectionView version) =>

@@ -17,12 +17,13 @@ internal static class LostSignUps
     )
     {
         var restored = await grains.Installation.RestoredAt(cancellation);
-        return request.At.Site.Now - restored < explainedFor
-            ? (await renderer.Desk<LostSignUpPage>(request.At)) with
-            {
-                Status = 404,
-                CountsAsGuess = true,
-            }
-            : null;
+        var isRecent = request.At.Site.Now - restored < explainedFor;
+        if (!isRecent)
+        {
+            return null;
+        }
+
+        var page = await renderer.Desk<LostSignUpPage>(request.At);
+        return page with { Status = 404, CountsAsGuess = true };
     }
 }

@@ -102,19 +102,14 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
             From: null,
             To: null
         );
-        return DateOnly.TryParseExact(
+        var hasEnd = DateOnly.TryParseExact(
             request.Line("slutt"),
             "yyyy-MM-dd",
             CultureInfo.InvariantCulture,
             DateTimeStyles.None,
             out var last
-        )
-            ? profile with
-            {
-                Kind = NetworkKind.Learning,
-                To = last,
-            }
-            : profile;
+        );
+        return hasEnd ? profile with { Kind = NetworkKind.Learning, To = last } : profile;
     }
 
     private async Task<DeskResponse> Show(DeskRequest request, NetworkView network, CancellationToken cancellation) =>

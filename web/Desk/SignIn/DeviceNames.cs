@@ -43,11 +43,17 @@ internal static class DeviceNames
     public static bool? IsWithinApp(string userAgent)
     {
         bool Has(string sign) => userAgent.Contains(sign, StringComparison.Ordinal);
-        return Has("; wv)") ? true
-            : Has("iPhone") || Has("iPad")
-                ? Has("Safari/") ? null
-                    : true
-            : false;
+        if (Has("; wv)"))
+        {
+            return true;
+        }
+
+        if (Has("iPhone") || Has("iPad"))
+        {
+            return Has("Safari/") ? null : true;
+        }
+
+        return false;
     }
 
     private static string? Found((string Sign, string Name)[] names, string text) =>

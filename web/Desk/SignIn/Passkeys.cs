@@ -44,26 +44,30 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
     public async Task<KeyId?> Keep(DeskRequest request, CancellationToken cancellation)
     {
         var challenge = await grains.SignInAttempt(request.Text("forsok")).End(cancellation);
-        var result = challenge is null
-            ? null
-            : await Handler(request.At, [])
-                .PerformAttestationAsync(
-                    new()
-                    {
-                        HttpContext = Request(request.At),
-                        CredentialJson = request.Text("svar"),
-                        AttestationState = challenge,
-                    }
-                );
-        return
-            result is { Succeeded: true, Passkey: { } passkey }
-            && (
-                await grains
-                    .ApiKey(KeyOf(passkey.CredentialId))
-                    .AddPasskey(request.Command(), DeviceNames.Of(request.Device), Write(passkey), cancellation)
-            ).Succeeded
-            ? KeyOf(passkey.CredentialId)
-            : null;
+        if (challenge is null)
+        {
+            return null;
+        }
+
+        var result = await Handler(request.At, [])
+            .PerformAttestationAsync(
+                new()
+                {
+                    HttpContext = Request(request.At),
+                    CredentialJson = request.Text("svar"),
+                    AttestationState = challenge,
+                }
+            );
+        if (result is not { Succeeded: true, Passkey: { } passkey })
+        {
+            return null;
+        }
+
+        var key = KeyOf(passkey.CredentialId);
+        var added = await grains
+            .ApiKey(key)
+            .AddPasskey(request.Command(), DeviceNames.Of(request.Device), Write(passkey), cancellation);
+        return added.Succeeded ? key : null;
     }
 
     /// <summary>Starts a sign-in with a passkey.</summary>

@@ -83,19 +83,20 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     }
 
     /// <summary>Returns the path to return to after the sign-in. Only paths of the desk are allowed, which prevents open redirects.</summary>
-    public static string? Wanted(DeskRequest request) =>
-        request.Text("til") is var there
-        && (there.StartsWith($"{DeskLinks.Choice}/", StringComparison.Ordinal) || there == DeskLinks.Operation)
-        && !there.Any(char.IsControl)
-        && !there.Contains('\\', StringComparison.Ordinal)
-            ? there
-            : null;
+    public static string? Wanted(DeskRequest request)
+    {
+        var path = request.Text("til");
+        var isDeskPath =
+            path.StartsWith($"{DeskLinks.Choice}/", StringComparison.Ordinal) || path == DeskLinks.Operation;
+        var isAllowed = isDeskPath && !path.Any(char.IsControl) && !path.Contains('\\', StringComparison.Ordinal);
+        return isAllowed ? path : null;
+    }
 
     /// <summary>The path to return to, if a session of the organisation can open it. People who work for two centres may sign in for the other.</summary>
     private static string? WantedOf(DeskRequest request, OrganisationId? organisation) =>
-        Wanted(request) is { } there
-        && (organisation is null || $"{there}/".StartsWith($"{HomeOf(organisation)}/", StringComparison.Ordinal))
-            ? there
+        Wanted(request) is { } path
+        && (organisation is null || $"{path}/".StartsWith($"{HomeOf(organisation)}/", StringComparison.Ordinal))
+            ? path
             : null;
 
     private async Task<DeskResponse> SignIn(DeskRequest request, CancellationToken cancellation)
@@ -293,19 +294,12 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
             _ => request.At.Words.LinkEnded,
         };
 
-    private async Task<DeskResponse> Refused(
-        DeskRequest request,
-        string? reason = null,
-        string? removedPasskey = null
-    ) =>
-        (
-            await renderer.Desk<SignInPage>(
-                request.At.With(reason ?? request.At.Words.LinkEnded),
-                new SignInModel("", request.Text("til")) { RemovedPasskey = removedPasskey }
-            )
-        ) with
-        {
-            Status = 401,
-            CountsAsGuess = true,
-        };
+    private async Task<DeskResponse> Refused(DeskRequest request, string? reason = null, string? removedPasskey = null)
+    {
+        var page = await renderer.Desk<SignInPage>(
+            request.At.With(reason ?? request.At.Words.LinkEnded),
+            new SignInModel("", request.Text("til")) { RemovedPasskey = removedPasskey }
+        );
+        return page with { Status = 401, CountsAsGuess = true };
+    }
 }

@@ -50,13 +50,15 @@ internal static class MistypedAddress
         }
 
         var typed = domain.ToLowerInvariant();
-        return typed == "gmail.no" ? $"{name}@gmail.com"
-            : common.FirstOrDefault(it =>
-                IsOneSlip(typed, typed.Contains('.') ? it : it.Split('.')[0]) || it.Split('.')[0] == typed
-            )
-                is { } meant
-                ? $"{name}@{meant}"
-            : null;
+        if (typed == "gmail.no")
+        {
+            return $"{name}@gmail.com";
+        }
+
+        var meant = common.FirstOrDefault(it =>
+            IsOneSlip(typed, typed.Contains('.') ? it : it.Split('.')[0]) || it.Split('.')[0] == typed
+        );
+        return meant is null ? null : $"{name}@{meant}";
     }
 
     /// <summary>True if one letter is missing, too many or wrong, or two neighbours have changed places.</summary>
@@ -65,13 +67,22 @@ internal static class MistypedAddress
         var same = typed.Zip(meant).TakeWhile(it => it.First == it.Second).Count();
         var rest = typed[same..];
         var right = meant[same..];
-        return rest.Length == right.Length
-                ? rest.Length > 0
-                    && (
-                        rest[1..] == right[1..]
-                        || (rest.Length > 1 && rest[0] == right[1] && rest[1] == right[0] && rest[2..] == right[2..])
-                    )
-            : rest.Length == right.Length + 1 ? rest[1..] == right
-            : rest.Length + 1 == right.Length && rest == right[1..];
+        if (rest.Length == right.Length + 1)
+        {
+            return rest[1..] == right;
+        }
+
+        if (rest.Length + 1 == right.Length)
+        {
+            return rest == right[1..];
+        }
+
+        if (rest.Length != right.Length || rest.Length == 0)
+        {
+            return false;
+        }
+
+        var startsSwapped = rest.Length > 1 && rest[0] == right[1] && rest[1] == right[0];
+        return rest[1..] == right[1..] || (startsSwapped && rest[2..] == right[2..]);
     }
 }

@@ -231,13 +231,13 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         var certificate = await grains.Activity(id).Certificate(by, mine.Id, ActivityFileFormat.Docx, cancellation);
-        return certificate.Succeeded
-                ? DeskResponse.Word(certificate.Value.Content) with
-                {
-                    FileName = request.At.Words.CertificateFile,
-                }
-            : certificate.Refusal.Kind == RefusalKind.Forbidden
-                ? await ShowOwn(request.With(certificate.Refusal), cancellation)
+        if (certificate.Succeeded)
+        {
+            return DeskResponse.Word(certificate.Value.Content) with { FileName = request.At.Words.CertificateFile };
+        }
+
+        return certificate.Refusal.Kind == RefusalKind.Forbidden
+            ? await ShowOwn(request.With(certificate.Refusal), cancellation)
             : DeskResponse.To(request.At.Public(SignUpPaths.Own(id, request.Values["kode"])));
     }
 
@@ -299,8 +299,13 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             ),
             _ => request.At.Words.UnknownButton,
         };
-        return !changed.Succeeded ? await ShowOwn(request.With(changed.Refusal), cancellation)
-            : button == SignUpButtons.Erase ? await renderer.Desk<ErasedPage>(request.At)
+        if (!changed.Succeeded)
+        {
+            return await ShowOwn(request.With(changed.Refusal), cancellation);
+        }
+
+        return button == SignUpButtons.Erase
+            ? await renderer.Desk<ErasedPage>(request.At)
             : await Saved(request, id, changed.Value.PrivateCode, cancellation);
     }
 

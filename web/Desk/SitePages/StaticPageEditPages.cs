@@ -82,8 +82,8 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
             request.Values["side"],
             others,
             form.Text(UpdateTextFields.Title, words.Title, "tittel-side")
-                .Text(UpdateTextFields.Body, words.Text, "tekst-side", it =>
-                    it with
+                .Text(UpdateTextFields.Body, words.Text, "tekst-side", input =>
+                    input with
                     {
                         Type = InputType.Editor,
                         Language = onlyLanguage ?? text?.Language,

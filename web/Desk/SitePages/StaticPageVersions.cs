@@ -35,29 +35,28 @@ internal sealed class StaticPageVersions(IGrainFactory grains) : IWrittenTogethe
                     .OrEmpty()
                     .Select(one => new VersionInList(one.Number, one.By, one.Texts.IsEmpty)),
             Read = async number =>
-                (await page.Versions(request.By, number + 1, 1, cancellation)).First()?.Texts
-                    is not { IsEmpty: false } then
-                    ? null
-                    : new(
-                        [
-                            Field.Line(request.At.Words.Title, "tittel", Shown(then).Title),
-                            Field.Text(request.At.Words.Text, "tekst", Shown(then).Body),
-                        ],
-                        async (command, expected) =>
-                            (
-                                await page.Revise(
-                                    command with
-                                    {
-                                        Expected = expected,
-                                    },
-                                    new([
-                                        Shown(then),
-                                        .. view.Texts.Where(text => text.Language != Shown(then).Language),
-                                    ]),
-                                    cancellation
-                                )
-                            ).Refusal
-                    ),
+            {
+                var versions = await page.Versions(request.By, number + 1, 1, cancellation);
+                if (versions.First()?.Texts is not { IsEmpty: false } texts)
+                {
+                    return null;
+                }
+
+                var earlier = Shown(texts);
+                return new(
+                    [
+                        Field.Line(request.At.Words.Title, "tittel", earlier.Title),
+                        Field.Text(request.At.Words.Text, "tekst", earlier.Body),
+                    ],
+                    async (command, expected) =>
+                    {
+                        var translations = view.Texts.Where(text => text.Language != earlier.Language);
+                        var conditional = command with { Expected = expected };
+                        var revised = await page.Revise(conditional, new([earlier, .. translations]), cancellation);
+                        return revised.Refusal;
+                    }
+                );
+            },
         };
     }
 }

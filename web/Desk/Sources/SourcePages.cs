@@ -79,13 +79,10 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
             request.At.WrittenLanguage,
             request.Has("vent")
         );
-        return await Answer(
-            request,
-            (
-                await grains.Source(request.Made<SourceId>("src")).Register(request.Command(), draft, cancellation)
-            ).Refusal,
-            cancellation
-        );
+        var registered = await grains
+            .Source(request.Made<SourceId>("src"))
+            .Register(request.Command(), draft, cancellation);
+        return await Answer(request, registered.Refusal, cancellation);
     }
 
     private async Task<DeskResponse> Change(DeskRequest request, SourceId id, CancellationToken cancellation)
@@ -96,26 +93,9 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
         {
             SourceButtons.ReadNow => (await source.Poll(request.By, cancellation)).Refusal,
             SourceButtons.Remove => (await source.Remove(request.Command(), cancellation)).Refusal,
-            SourceButtons.Move => (
-                await source.Change(
-                    request.Command(),
-                    unchanged with
-                    {
-                        Address = request.Address("ny-adresse") ?? "",
-                    },
-                    cancellation
-                )
-            ).Refusal,
-            SourceButtons.Stop or SourceButtons.Resume => (
-                await source.Change(
-                    request.Command(),
-                    unchanged with
-                    {
-                        IsStopped = request.Button == SourceButtons.Stop,
-                    },
-                    cancellation
-                )
-            ).Refusal,
+            SourceButtons.Move => await Apply(unchanged with { Address = request.Address("ny-adresse") ?? "" }),
+            SourceButtons.Stop => await Apply(unchanged with { IsStopped = true }),
+            SourceButtons.Resume => await Apply(unchanged with { IsStopped = false }),
             _ => request.At.Words.UnknownButton,
         };
         if (refusal is null && request.Button == SourceButtons.Remove)
@@ -129,6 +109,9 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         return await Answer(request, refusal, cancellation);
+
+        async Task<Refusal?> Apply(SourceChange change) =>
+            (await source.Change(request.Command(), change, cancellation)).Refusal;
     }
 
     private async Task<DeskResponse> Answer(DeskRequest request, Refusal? refusal, CancellationToken cancellation) =>

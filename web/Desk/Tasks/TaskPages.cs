@@ -260,20 +260,16 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
     /// <summary>Accepts or declines to co-organise an activity, or says that a change of it was seen.</summary>
     private async Task<DeskResponse> AnswerActivity(DeskRequest request, CancellationToken cancellation)
     {
-        if (
-            request.Id<ActivityId>() is not { } id
-            || request.Text("svar")
-                is not (
-                    (OrganiserButtons.Accept or OrganiserButtons.Decline or OrganiserButtons.Acknowledge)
-                    and var said
-                )
-        )
+        var button = request.Text("svar");
+        var isKnownButton =
+            button is OrganiserButtons.Accept or OrganiserButtons.Decline or OrganiserButtons.Acknowledge;
+        if (request.Id<ActivityId>() is not { } id || !isKnownButton)
         {
             return DeskResponse.To(request.At.Home);
         }
 
         var activity = grains.Activity(id);
-        var answer = said switch
+        var answer = button switch
         {
             OrganiserButtons.Accept => await activity.Accept(request.Command(), request.Organisation, cancellation),
             OrganiserButtons.Decline => await activity.Leave(request.Command(), request.Organisation, cancellation),
@@ -284,7 +280,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
                 cancellation
             ),
         };
-        return said switch
+        return button switch
         {
             _ when !answer.Succeeded => await List(request.With(answer.Refusal), cancellation),
             OrganiserButtons.Accept => AfterAccepting(request.At, id.Value),

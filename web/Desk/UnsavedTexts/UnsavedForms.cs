@@ -177,18 +177,15 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     }
 
     /// <summary>Keeps what the browser sends while somebody types. The answer is <c>ulagret</c> if it is kept now, and not finished.</summary>
-    private async Task<DeskResponse> Type(DeskRequest request, CancellationToken cancellation) =>
-        new()
-        {
-            Page =
-                FormOrigin.In(request) is { } origin
-                && NumberIn(request) is { } number
-                && long.TryParse(request.Query["tur"], NumberStyles.None, CultureInfo.InvariantCulture, out var turn)
-                && await Keep(request, origin, number, AsSent + turn, cancellation)
-                    ? "ulagret"
-                    : "ferdig",
-            MediaType = "text/plain; charset=utf-8",
-        };
+    private async Task<DeskResponse> Type(DeskRequest request, CancellationToken cancellation)
+    {
+        var isKept =
+            FormOrigin.In(request) is { } origin
+            && NumberIn(request) is { } number
+            && long.TryParse(request.Query["tur"], NumberStyles.None, CultureInfo.InvariantCulture, out var turn)
+            && await Keep(request, origin, number, AsSent + turn, cancellation);
+        return new() { Page = isKept ? "ulagret" : "ferdig", MediaType = "text/plain; charset=utf-8" };
+    }
 
     /// <summary>Moves a text to the bin, brings it back, or erases it.</summary>
     private async Task<DeskResponse> Discard(DeskRequest request, CancellationToken cancellation)

@@ -99,19 +99,21 @@ internal static class ConsentWords
         /// <summary>Says which centres are asked and have not answered.</summary>
         /// <param name="names">Their names, as a list in a sentence.</param>
         /// <param name="count">Their number.</param>
-        public string AreAsked(string names, int count) => count > 3
-            ? words[
+        public string AreAsked(string names, int count) => count switch
+        {
+            > 3 => words[
                 $"{count} sentre er spurt om de står bak saken.",
                 $"{count} senter er spurde om dei står bak saka.",
-                $"We have asked {count} centres whether they stand behind the update."]
-            : count == 1 ? words[
+                $"We have asked {count} centres whether they stand behind the update."],
+            1 => words[
                 $"{names} er spurt om de står bak saken.",
                 $"{names} er spurd om dei står bak saka.",
-                $"We have asked {names} whether they stand behind the update."]
-            : words[
+                $"We have asked {names} whether they stand behind the update."],
+            _ => words[
                 $"{names} er spurt om de står bak saken.",
                 $"{names} er spurde om dei står bak saka.",
-                $"We have asked {names} whether they stand behind the update."];
+                $"We have asked {names} whether they stand behind the update."],
+        };
 
         /// <summary>Says what has happened to the picture, to each file, and to films and sound.</summary>
         public IEnumerable<string> ChangesBesideText(UpdateContent before, UpdateContent now) =>

@@ -37,13 +37,19 @@ internal sealed class DraftVersions(IGrainFactory grains) : IWrittenTogether
             {
                 IsOpen = false,
                 Before = async (before, limit) =>
-                    from it in (
-                        await grain.Revisions(request.By, Math.Max(0, update.Revision - limit), limit, cancellation)
-                    )
+                {
+                    var after = Math.Max(0, update.Revision - limit);
+                    var revisions = await grain.Revisions(request.By, after, limit, cancellation);
+                    return revisions
                         .OrEmpty()
                         .Reverse()
-                    where it.Number < before
-                    select new VersionInList(it.Number, new(it.At, it.Person, it.Organisation), it.Texts.IsEmpty),
+                        .Where(it => it.Number < before)
+                        .Select(revision => new VersionInList(
+                            revision.Number,
+                            new(revision.At, revision.Person, revision.Organisation),
+                            revision.Texts.IsEmpty
+                        ));
+                },
                 Read = async number =>
                     Earlier((await grain.Revision(request.By, (int)number, cancellation)).Value?.Content.Texts ?? []),
             };
@@ -52,38 +58,45 @@ internal sealed class DraftVersions(IGrainFactory grains) : IWrittenTogether
         var last = update.State is UpdateState.Draft or UpdateState.Inviting
             ? (await Drafts(long.MaxValue, 1)).First()
             : null;
-        return last is null
-            ? null
-            : new(title, address, last.Number)
-            {
-                Expected = update.Version,
-                IsPublic = update.PublishAt is not null,
-                Before = async (before, limit) =>
-                    (await Drafts(before, limit))
-                        .OrEmpty()
-                        .Select(it => new VersionInList(it.Number, it.By, it.Texts.IsEmpty && it.IsErased)),
-                Read = async number => Earlier((await Drafts(number + 1, 1)).First()?.Texts ?? []),
-            };
+        if (last is null)
+        {
+            return null;
+        }
+
+        return new(title, address, last.Number)
+        {
+            Expected = update.Version,
+            IsPublic = update.PublishAt is not null,
+            Before = async (before, limit) =>
+                (await Drafts(before, limit))
+                    .OrEmpty()
+                    .Select(it => new VersionInList(it.Number, it.By, it.Texts.IsEmpty && it.IsErased)),
+            Read = async number => Earlier((await Drafts(number + 1, 1)).First()?.Texts ?? []),
+        };
 
         Task<Outcome<ImmutableArray<TextVersion>>> Drafts(long before, int limit) =>
             grains.VersionQueries.OfDraft(request.By, id, before, limit, cancellation);
 
-        EarlierText? Earlier(ImmutableArray<UpdateText> texts) =>
-            texts.IsEmpty
-                ? null
-                : new(
-                    [.. texts.SelectMany(it => UpdateForm.FieldsOf(it, request.At.Words, isOnly: false))],
-                    async (command, expected) =>
-                        (
-                            await grain.Revise(
-                                command with
-                                {
-                                    Expected = expected,
-                                },
-                                new(texts, Topics: null, Tags: null, Networks: null, Invite: null),
-                                cancellation
-                            )
-                        ).Refusal
-                );
+        EarlierText? Earlier(ImmutableArray<UpdateText> texts)
+        {
+            if (texts.IsEmpty)
+            {
+                return null;
+            }
+
+            return new(
+                [.. texts.SelectMany(it => UpdateForm.FieldsOf(it, request.At.Words, isOnly: false))],
+                async (command, expected) =>
+                {
+                    var conditional = command with { Expected = expected };
+                    var revised = await grain.Revise(
+                        conditional,
+                        new(texts, Topics: null, Tags: null, Networks: null, Invite: null),
+                        cancellation
+                    );
+                    return revised.Refusal;
+                }
+            );
+        }
     }
 }

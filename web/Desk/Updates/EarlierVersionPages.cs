@@ -28,7 +28,7 @@ public sealed record EarlierVersionModel(UpdateView Update, UpdateRevision Versi
 internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
     /// <summary>The most versions on the page: the newest ones.</summary>
-    private const int Most = 100;
+    private const int MaxVersions = 100;
 
     public ImmutableArray<DeskPage> Pages =>
         [
@@ -70,25 +70,14 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
     {
         var versions = await grains
             .Update(update.Id)
-            .Revisions(request.By, Math.Max(0, update.Revision - 1 - Most), Most, cancellation);
+            .Revisions(request.By, Math.Max(0, update.Revision - 1 - MaxVersions), MaxVersions, cancellation);
         var colleagues = await new Authors(grains).Of(request, cancellation);
-        return await renderer.Desk<EarlierVersionsPage>(
-            request.At,
-            new EarlierVersionsModel(
-                update,
-                versions.Succeeded
-                    ?
-                    [
-                        .. versions
-                            .Value.Where(one => one.Number < update.Revision)
-                            .Reverse()
-                            .Select(one =>
-                                (one, Authors.NameOf(new(one.At, one.Person, one.Organisation), colleagues, request.At))
-                            ),
-                    ]
-                    : []
-            )
-        );
+        var earlier = versions
+            .OrEmpty()
+            .Where(one => one.Number < update.Revision)
+            .Reverse()
+            .Select(one => (one, Authors.NameOf(new(one.At, one.Person, one.Organisation), colleagues, request.At)));
+        return await renderer.Desk<EarlierVersionsPage>(request.At, new EarlierVersionsModel(update, [.. earlier]));
     }
 
     /// <summary>Also erases the drafts, which the list does not show. It is no edit, so a source or a mirror can still correct the update.</summary>
@@ -130,12 +119,12 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
                 : await renderer.Desk<EarlierVersionPage>(request.At.With(taken.Refusal), found);
         }
 
-        var refusal = (
-            await grains.Update(found.Update.Id).EraseEarlier(request.Command(), found.Version.Number, cancellation)
-        ).Refusal;
-        return refusal is null
+        var erased = await grains
+            .Update(found.Update.Id)
+            .EraseEarlier(request.Command(), found.Version.Number, cancellation);
+        return erased.Succeeded
             ? DeskResponse.To(request.At.Links.Update(found.Update.Id).Versions, SharedMessages.Deleted)
-            : await renderer.Desk<EarlierVersionPage>(request.At.With(refusal), found);
+            : await renderer.Desk<EarlierVersionPage>(request.At.With(erased.Refusal), found);
     }
 
     private async Task<EarlierVersionModel?> Find(DeskRequest request, CancellationToken cancellation)
@@ -150,13 +139,13 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
             return null;
         }
 
-        var then = version.Content;
-        var now = update.Content;
+        var earlier = version.Content;
+        var current = update.Content;
         var isCorrected =
-            then.Texts.Any(old => !now.Texts.Any(text => (text.Title, text.Body) == (old.Title, old.Body)))
-            || (then.Byline is not null && then.Byline != now.Byline)
-            || (await RemainingPictures(request, then, cancellation)).Any(old =>
-                !now.Pictures.Any(picture => Contains(picture, old))
+            earlier.Texts.Any(old => !current.Texts.Any(text => (text.Title, text.Body) == (old.Title, old.Body)))
+            || (earlier.Byline is not null && earlier.Byline != current.Byline)
+            || (await RemainingPictures(request, earlier, cancellation)).Any(old =>
+                !current.Pictures.Any(picture => Contains(picture, old))
             );
         return new(update, version, isCorrected);
     }

@@ -92,13 +92,17 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
             .Where(status => status.Key == request.Query["vis"])
             .Select(status => (UpdateStatus?)status.Status)
             .FirstOrDefault();
-        return await renderer.Desk<OwnUpdatesPage>(
-            request.At,
-            sought.Length > 0 ? await Found(request, sought, before, cancellation)
-                : chosen is not null || before is not null
-                    ? await Page(request, chosen ?? UpdateStatus.Published, before, cancellation)
-                : await Overview(request, cancellation)
-        );
+        if (sought.Length > 0)
+        {
+            var results = await Found(request, sought, before, cancellation);
+            return await renderer.Desk<OwnUpdatesPage>(request.At, results);
+        }
+
+        var model =
+            chosen is not null || before is not null
+                ? await Page(request, chosen ?? UpdateStatus.Published, before, cancellation)
+                : await Overview(request, cancellation);
+        return await renderer.Desk<OwnUpdatesPage>(request.At, model);
     }
 
     /// <summary>What is planned, the newest drafts, and the newest published updates.</summary>

@@ -48,12 +48,16 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
             return await renderer.Desk<WithdrawPage>(request.At.With(outcome.Refusal), update);
         }
 
-        return erases && outcome.Value.Content.Texts.IsEmpty
-            ? DeskResponse.To(request.At.Links.Updates, UpdateMessages.Erased)
-            : DeskResponse.To(request.At.Links.Update(update.Id).Removed) with
-            {
-                HasSaved = true,
-            }; // this page says what has happened
+        if (erases && outcome.Value.Content.Texts.IsEmpty)
+        {
+            return DeskResponse.To(request.At.Links.Updates, UpdateMessages.Erased);
+        }
+
+        // No message is needed, because that page says what has happened.
+        return DeskResponse.To(request.At.Links.Update(update.Id).Removed) with
+        {
+            HasSaved = true,
+        };
     }
 
     private async Task<Outcome<UpdateView>> Withdraw(

@@ -34,15 +34,19 @@ internal sealed class UpdateAddresses(IGrainFactory grains)
         + (ids.Any(it => address.Query.StartsWith(it, StringComparison.Ordinal)) ? address.Query : "");
 
     /// <summary>The URL, also without its beginning; null for plain words.</summary>
-    private static Uri? AddressOf(string typed) =>
-        !typed.Contains('/', StringComparison.Ordinal) || typed.Any(char.IsWhiteSpace) ? null
-        : !Uri.TryCreate(
-            typed.StartsWith('/') ? $"https://site{typed}"
-                : typed.Contains("://", StringComparison.Ordinal) ? typed
-                : $"https://{typed}",
-            UriKind.Absolute,
-            out var address
-        )
-            ? null
-        : address;
+    private static Uri? AddressOf(string typed)
+    {
+        if (!typed.Contains('/', StringComparison.Ordinal) || typed.Any(char.IsWhiteSpace))
+        {
+            return null;
+        }
+
+        var absolute = typed switch
+        {
+            ['/', ..] => $"https://site{typed}",
+            _ when typed.Contains("://", StringComparison.Ordinal) => typed,
+            _ => $"https://{typed}",
+        };
+        return Uri.TryCreate(absolute, UriKind.Absolute, out var address) ? address : null;
+    }
 }

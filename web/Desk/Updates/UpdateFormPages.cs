@@ -154,13 +154,17 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
                 .Where(centre => centre.Consent == ConsentState.Invited)
                 .Select(centre => centre.Id),
         ];
-        return request.Query.ContainsKey(InvitationPages.TakenBack) ? request.At with { Done = words.QuestionTakenBack }
-            : request.At.Done is { } done && request.Query.ContainsKey(Asked) && !asked.IsEmpty
-                ? request.At with
-                {
-                    Done = $"{done} {words.AreAsked(request.At.Site.Together(asked), asked.Length)}",
-                }
-            : request.At;
+        if (request.Query.ContainsKey(InvitationPages.TakenBack))
+        {
+            return request.At with { Done = words.QuestionTakenBack };
+        }
+
+        if (request.At.Done is { } done && request.Query.ContainsKey(Asked) && !asked.IsEmpty)
+        {
+            return request.At with { Done = $"{done} {words.AreAsked(request.At.Site.Together(asked), asked.Length)}" };
+        }
+
+        return request.At;
     }
 
     /// <summary>Whoever opens an item has read the others' answers or corrections, which then leave the list of tasks.</summary>

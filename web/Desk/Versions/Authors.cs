@@ -8,13 +8,13 @@ namespace NetworkBackend.Web.Desk.Versions;
 /// <summary>Names the people who wrote something: colleagues by their name, others by their centre.</summary>
 internal sealed class Authors(IGrainFactory grains)
 {
-    private const int Most = 500;
+    private const int MaxStaff = 500;
 
     /// <summary>The names of the caller's colleagues.</summary>
     public async Task<ImmutableDictionary<PersonId, string>> Of(DeskRequest request, CancellationToken cancellation)
     {
         var staff = request.At.Organisation is { } own
-            ? (await grains.PersonQueries.Staff(request.By, own, null, Most, cancellation)).Value
+            ? (await grains.PersonQueries.Staff(request.By, own, null, MaxStaff, cancellation)).Value
             : [];
         return (staff.IsDefault ? [] : staff)
             .Where(one => one.Details?.Name is { Length: > 0 })
@@ -23,9 +23,12 @@ internal sealed class Authors(IGrainFactory grains)
 
     /// <summary>The name of an author; null for the operator and for programs.</summary>
     public static string? NameOf(Authorship author, ImmutableDictionary<PersonId, string> colleagues, DeskContext at) =>
-        author.Person is { } person && colleagues.TryGetValue(person, out var name) ? name
-        : author.Organisation is { } organisation ? at.Site.NameOf(organisation)
-        : null;
+        author switch
+        {
+            { Person: { } person } when colleagues.TryGetValue(person, out var name) => name,
+            { Organisation: { } organisation } => at.Site.NameOf(organisation),
+            _ => null,
+        };
 
     /// <summary>True for what the caller wrote, perhaps in another tab.</summary>
     public static bool IsOwn(Authorship author, DeskContext at) =>

@@ -20,14 +20,14 @@ internal static class FoundVersions
         DeskRequest request,
         HistoryKey? key,
         CancellationToken cancellation
-    ) =>
-        key is null || kinds.FirstOrDefault(it => it.Kind == key.Kind) is not { } kind
-            ? null
-            : await kind.Find(
-                request with
-                {
-                    Values = new Dictionary<string, string> { ["id"] = key.Id, ["del"] = key.Part },
-                },
-                cancellation
-            );
+    )
+    {
+        if (key is null || kinds.FirstOrDefault(it => it.Kind == key.Kind) is not { } kind)
+        {
+            return null;
+        }
+
+        var values = new Dictionary<string, string> { ["id"] = key.Id, ["del"] = key.Part };
+        return await kind.Find(request with { Values = values }, cancellation);
+    }
 }

@@ -64,10 +64,12 @@ internal sealed record MergedText(
             if (isConflict)
             {
                 places.Add((one.Trim(), other.Trim()));
-                text =
-                    one.Trim().Length == 0 ? other
-                    : other.Trim().Length == 0 ? one
-                    : $"{one.TrimEnd()}\n\n{other.TrimStart()}";
+                text = (one.Trim(), other.Trim()) switch
+                {
+                    ("", _) => other,
+                    (_, "") => one,
+                    _ => $"{one.TrimEnd()}\n\n{other.TrimStart()}",
+                };
             }
 
             both.Append(text).Append(end);

@@ -61,14 +61,13 @@ internal sealed class VersionPages(IEnumerable<IWrittenTogether> kinds, IGrainFa
 
     private async Task<DeskResponse> List(DeskRequest request, VersionedText text, CancellationToken cancellation)
     {
-        var before = long.TryParse(
+        var hasCursor = long.TryParse(
             request.Query["for"],
             NumberStyles.None,
             CultureInfo.InvariantCulture,
             out var number
-        )
-            ? number
-            : long.MaxValue;
+        );
+        var before = hasCursor ? number : long.MaxValue;
         var found = await Named(request, [.. await text.Before(before, AtOnce + 1)], cancellation);
         long? older = found.Length > AtOnce ? found[AtOnce - 1].Version.Number : null;
         VersionListModel list = new(
