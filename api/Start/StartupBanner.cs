@@ -4,6 +4,7 @@ using NetworkBackend.Api.Health;
 using NetworkBackend.Api.Start.Options;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Web.Desk.Demo;
+using NetworkBackend.Web.Desk.Layout;
 
 namespace NetworkBackend.Api.Start;
 
@@ -106,7 +107,7 @@ internal sealed partial class StartupBanner(
 
         if (started.SignInKey is { } key)
         {
-            Console.WriteLine($"Sign in           {Address()}/logg-inn?kode={key}");
+            Console.WriteLine($"Sign in           {Address()}{DeskLinks.SignIn}?kode={key}");
             Console.WriteLine("                  This link works once, within a day.");
         }
     }

@@ -3,6 +3,7 @@ using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
+using NetworkBackend.Web.Desk.Activities;
 
 namespace NetworkBackend.Api.Activities;
 
@@ -43,7 +44,7 @@ internal static class DoorLinkEndpoints
         }
 
         var outcome = await grains.Activity(id).MakeDoorLink(write.Command, cancellation);
-        return outcome.ToResult(it => new DoorLinkResponse($"/dor/{id}/{it.Code}", it.Until)) with
+        return outcome.ToResult(it => new DoorLinkResponse(ActivityPaths.Door(id, it.Code), it.Until)) with
         {
             Status = StatusCodes.Status201Created,
         };

@@ -13,6 +13,7 @@ using NetworkBackend.Attention;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
+using NetworkBackend.Web.Desk.SignUps;
 
 namespace NetworkBackend.Api.Activities;
 
@@ -331,7 +332,9 @@ internal sealed record RegistrationResponse(
             SignedUpAgain: registration.Repeats.IsDefaultOrEmpty
                 ? null
                 : [.. registration.Repeats.Select(SignedUpAgainResponse.From)],
-            PrivateLink: activity is { } id && registration.PrivateCode is { } code ? $"/pamelding/{id}/{code}" : null,
+            PrivateLink: activity is { } id && registration.PrivateCode is { } code
+                ? SignUpPaths.Own(id, code).Path
+                : null,
             Days: registration.Days.IsDefaultOrEmpty ? null : registration.Days,
             ActivityState: registration.ActivityState
         )
