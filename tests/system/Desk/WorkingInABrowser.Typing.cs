@@ -109,7 +109,8 @@ public partial class WorkingInABrowser
                 var withoutTheText = await route.FetchAsync();
                 await page.RunAndWaitForRequestFinishedAsync(() => held.ContinueAsync());
 
-                // The old page must handle the response first, but cannot be asked while it navigates. Too short a wait hides the race; it cannot fail the test.
+                // The old page must handle the response first, but cannot be asked while it navigates.
+                // Too short a wait hides the race; it cannot fail the test.
                 await Task.Delay(500);
                 await route.FulfillAsync(new() { Response = withoutTheText });
             },

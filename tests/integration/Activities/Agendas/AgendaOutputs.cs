@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using System.Xml.Linq;
@@ -131,11 +130,13 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
     private static DateTimeOffset Instant(CalDateTime time) =>
         time.HasTime ? new(time.AsUtc, TimeSpan.Zero) : NorwegianDates.Midnight(time.Date.ToDateTime(default));
 
-    private static string Row(IElement row) =>
-        string.Create(
-            CultureInfo.InvariantCulture,
-            $"{row.QuerySelector("time")?.GetAttribute("datetime")} {row.QuerySelector("a")!.GetAttribute("href")} {StateOf(row.QuerySelector("b")?.TextContent)}"
-        );
+    private static string Row(IElement row)
+    {
+        var starts = row.QuerySelector("time")?.GetAttribute("datetime");
+        var address = row.QuerySelector("a")!.GetAttribute("href");
+        var state = StateOf(row.QuerySelector("b")?.TextContent);
+        return $"{starts} {address} {state}";
+    }
 
     /// <summary>No offering of the random network asks people to ring first by itself.</summary>
     public static string StateOf(string? said) =>
