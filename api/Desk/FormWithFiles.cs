@@ -46,15 +46,15 @@ internal static class FormWithFiles
             MultipartReader parts = new(boundary.ToString(), body);
             while (await parts.ReadNextSectionAsync(http.RequestAborted) is { } part)
             {
-                if (!ContentDispositionHeaderValue.TryParse(part.ContentDisposition, out var said))
+                if (!ContentDispositionHeaderValue.TryParse(part.ContentDisposition, out var disposition))
                 {
                     continue;
                 }
 
-                var field = HeaderUtilities.RemoveQuotes(said.Name).ToString();
-                if (said.IsFileDisposition() && FileUploads.IsOne(field))
+                var field = HeaderUtilities.RemoveQuotes(disposition.Name).ToString();
+                if (disposition.IsFileDisposition() && FileUploads.IsOne(field))
                 {
-                    if (NameOf(said) is { Length: > 0 } name)
+                    if (NameOf(disposition) is { Length: > 0 } name)
                     {
                         var stored = await uploads.Take(
                             by,
@@ -70,13 +70,13 @@ internal static class FormWithFiles
                 }
 
                 MemoryStream content = new();
-                var room = said.IsFileDisposition() ? largest - BodyReader.Largest : largest;
+                var room = disposition.IsFileDisposition() ? largest - BodyReader.Largest : largest;
                 if (!await Copy(part.Body, content, room, http.RequestAborted))
                 {
-                    if (said.IsFileDisposition())
+                    if (disposition.IsFileDisposition())
                     {
                         // The form asks for this picture again, and keeps the text and the other pictures.
-                        fields.Append(FileUploads.Wrong, $"no-room {NameOf(said)}");
+                        fields.Append(FileUploads.Wrong, $"no-room {NameOf(disposition)}");
                         continue;
                     }
 
@@ -84,10 +84,10 @@ internal static class FormWithFiles
                 }
 
                 largest -= (int)content.Length;
-                if (said.IsFileDisposition())
+                if (disposition.IsFileDisposition())
                 {
                     files.Add(
-                        new FormFile(content, 0, content.Length, field, NameOf(said))
+                        new FormFile(content, 0, content.Length, field, NameOf(disposition))
                         {
                             Headers = new HeaderDictionary(part.Headers ?? []),
                         }
@@ -116,9 +116,11 @@ internal static class FormWithFiles
         }
     }
 
-    private static string NameOf(ContentDispositionHeaderValue said) =>
+    private static string NameOf(ContentDispositionHeaderValue disposition) =>
         HeaderUtilities
-            .RemoveQuotes(StringSegment.IsNullOrEmpty(said.FileNameStar) ? said.FileName : said.FileNameStar)
+            .RemoveQuotes(
+                StringSegment.IsNullOrEmpty(disposition.FileNameStar) ? disposition.FileName : disposition.FileNameStar
+            )
             .ToString();
 
     /// <summary>Copies a stream; false if it is longer than allowed.</summary>

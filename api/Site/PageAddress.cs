@@ -14,11 +14,13 @@ internal sealed record PageAddress(string Host, string Path, PageQuery Query)
     {
         path ??= request.Path.Value!;
         var query = PageQuery.From(name => request.Query[name] is [{ } value, ..] ? value : null);
-        return new(
-            HostOf(request),
-            path,
-            SharePages.IsAt(path) ? query with { Whole = request.QueryString.Value } : query
-        );
+        if (SharePages.IsAt(path))
+        {
+            // Only this page reads a selection from the whole query string.
+            query = query with { Whole = request.QueryString.Value };
+        }
+
+        return new(HostOf(request), path, query);
     }
 
     public static string HostOf(HttpRequest request) => $"{request.Scheme}://{request.Host}";

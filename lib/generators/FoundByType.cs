@@ -94,10 +94,11 @@ public sealed class FoundByType : IIncrementalGenerator
     }
 
     /// <summary>All types that are not within another one, by namespace and name.</summary>
-    private static IEnumerable<INamedTypeSymbol> Types(INamespaceSymbol of) =>
-        of.GetTypeMembers()
+    private static IEnumerable<INamedTypeSymbol> Types(INamespaceSymbol container) =>
+        container
+            .GetTypeMembers()
             .OrderBy(it => it.Name, StringComparer.Ordinal)
-            .Concat(of.GetNamespaceMembers().OrderBy(it => it.Name, StringComparer.Ordinal).SelectMany(Types));
+            .Concat(container.GetNamespaceMembers().OrderBy(it => it.Name, StringComparer.Ordinal).SelectMany(Types));
 
     private static (string File, string Text) Source(IMethodSymbol method, string body)
     {

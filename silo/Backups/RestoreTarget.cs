@@ -63,7 +63,7 @@ internal sealed class RestoreTarget
     public string? JournalKey => _isKeyLost ? null : (_given.JournalKey ?? _copied.JournalKey)!;
 
     /// <summary>True if the API key secret is available, too. The next start needs it.</summary>
-    public bool HasKeysSecret => (_given.KeysSecret ?? _copied.KeysSecret) is not null;
+    public bool HasKeysSecret => _given.KeysSecret is not null || _copied.KeysSecret is not null;
 
     private string There => Path.Combine(_folder, DataFiles.Anchors);
 

@@ -119,7 +119,7 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
         });
 
         // Only this file is moved, so the write-ahead log must be empty.
-        if (!await database.TryForget())
+        if (!await database.TryPurgeErased())
         {
             throw new StartRefusedException(
                 string.Create(

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
+using NetworkBackend.Calendars;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
@@ -234,6 +235,10 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         }
 
         var day = DemoDates.WorkingDay(clock.GetUtcNow(), days);
-        return new(new(null, day.ToDateTime(new TimeOnly(9, 0))), new(null, day.ToDateTime(new TimeOnly(16, 0))), null);
+        return new(
+            new Moment(null, day.ToDateTime(new TimeOnly(9, 0))),
+            new Moment(null, day.ToDateTime(new TimeOnly(16, 0))),
+            null
+        );
     }
 }

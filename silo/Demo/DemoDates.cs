@@ -24,7 +24,8 @@ internal static class DemoDates
         var day = Oslo.DayOf(now).AddDays(daysAhead);
         while (
             day.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday
-            || (PublicHolidays.On(day) ?? PublicHolidays.EveOn(day)) is not null
+            || PublicHolidays.On(day) is not null
+            || PublicHolidays.EveOn(day) is not null
         )
         {
             day = day.AddDays(1);

@@ -46,7 +46,7 @@ internal sealed class ClusterJoinDelay(
         }
 
         bool IsInDoubt(string silo, DateTimeOffset alive, DateTimeOffset now) =>
-            first.TryGetValue(silo, out var then) && then == alive && now - alive <= Longest;
+            first.TryGetValue(silo, out var firstAlive) && firstAlive == alive && now - alive <= Longest;
     }
 
     /// <summary>

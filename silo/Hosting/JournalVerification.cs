@@ -54,14 +54,14 @@ internal static class JournalVerification
                 CultureInfo.InvariantCulture,
                 $"The event log is intact: {found.Events} events in {found.Streams} streams, {found.Texts} texts."
             ),
-            { Stream: { } stream, Version: { } version, What: var what } => string.Create(
+            { Stream: { } stream, Version: { } version, What: var defect } => string.Create(
                 CultureInfo.InvariantCulture,
-                $"The event log is not intact in {stream} at version {version}: {what}"
+                $"The event log is not intact in {stream} at version {version}: {defect}"
             ),
-            { Stream: { } stream, What: var what } => $"The event log is not intact in {stream}: {what}",
-            { Position: var position, What: var what } => string.Create(
+            { Stream: { } stream, What: var defect } => $"The event log is not intact in {stream}: {defect}",
+            { Position: var position, What: var defect } => string.Create(
                 CultureInfo.InvariantCulture,
-                $"The event log is not intact at position {position}: {what}"
+                $"The event log is not intact at position {position}: {defect}"
             ),
         };
 }

@@ -78,5 +78,5 @@ internal sealed class BacklogMetrics(
 
     /// <summary>Never negative, although the clock of another process may be ahead.</summary>
     private TimeSpan Since(DateTimeOffset? time) =>
-        time is { } then && clock.GetUtcNow() > then ? clock.GetUtcNow() - then : TimeSpan.Zero;
+        time is { } since && clock.GetUtcNow() > since ? clock.GetUtcNow() - since : TimeSpan.Zero;
 }

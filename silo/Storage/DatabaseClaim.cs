@@ -80,7 +80,8 @@ internal sealed partial class DatabaseClaim(
     /// <exception cref="StorageException">This process has lost the database.</exception>
     public void Demand(JournalEnd end)
     {
-        if ((known.Contradiction(end) ?? ObjectionTo(end.Holder)) is { } sentence)
+        var sentence = known.Contradiction(end) ?? ObjectionTo(end.Holder);
+        if (sentence is not null)
         {
             if (end.Doubt is not null && !options.Alone)
             {

@@ -16,29 +16,29 @@ internal sealed class ErasedBytes(
     TimeProvider clock
 ) : BackgroundService
 {
-    private static readonly TimeSpan between = TimeSpan.FromMilliseconds(200);
-    private readonly Channel<bool> due = Channel.CreateBounded<bool>(
+    private static readonly TimeSpan retryDelay = TimeSpan.FromMilliseconds(200);
+    private readonly Channel<bool> purgeRequests = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
     );
 
     /// <summary>Called after something was erased.</summary>
-    public void Due()
+    public void RequestPurge()
     {
-        log.Due();
-        tables.Due();
-        due.Writer.TryWrite(true);
+        log.RequestWrite();
+        tables.RequestPurge();
+        purgeRequests.Writer.TryWrite(true);
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         await start.Ready.WaitAsync(stoppingToken);
-        Due();
-        while (await due.Reader.ReadAsync(stoppingToken))
+        RequestPurge();
+        while (await purgeRequests.Reader.ReadAsync(stoppingToken))
         {
-            while (!await database.TryForget())
+            while (!await database.TryPurgeErased())
             {
                 // Nothing signals when a reader has finished.
-                await Task.Delay(between, clock, stoppingToken);
+                await Task.Delay(retryDelay, clock, stoppingToken);
             }
         }
     }

@@ -55,7 +55,7 @@ internal sealed partial class ErasedTables(
     ];
 
     /// <summary>Called after something was erased.</summary>
-    public void Due() => isErased = true;
+    public void RequestPurge() => isErased = true;
 
     /// <summary>Writes the tables anew if that is due, and possible now. One call at a time.</summary>
     /// <param name="now">The time, which decides whether it is night.</param>

@@ -30,7 +30,7 @@ internal sealed partial class ErasureLog(
     private readonly SemaphoreSlim writing = new(1);
 
     /// <summary>Called after something was erased.</summary>
-    public void Due() => due.Writer.TryWrite(true);
+    public void RequestWrite() => due.Writer.TryWrite(true);
 
     /// <summary>Adds the erasures that the file lacks.</summary>
     public async Task Write(CancellationToken cancellation)

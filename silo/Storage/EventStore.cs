@@ -64,11 +64,11 @@ internal sealed class EventStore(
             // Also if the outcome is unknown.
             if (request.Personal.Any(it => it.Erases))
             {
-                erased.Due();
+                erased.RequestPurge();
             }
             else if (request.Personal.Any(it => it.LogsRemoval))
             {
-                log.Due();
+                log.RequestWrite();
             }
         }
     }

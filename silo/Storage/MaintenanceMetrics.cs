@@ -95,8 +95,8 @@ internal sealed class MaintenanceMetrics : IDisposable
 
     public void Dispose() => _meter.Dispose();
 
-    private IEnumerable<Measurement<long>> Bytes(Func<DiskSpace, long> which) =>
-        DiskSpace.Of(_folder) is { } disk ? [new(which(disk))] : [];
+    private IEnumerable<Measurement<long>> Bytes(Func<DiskSpace, long> selectBytes) =>
+        DiskSpace.Of(_folder) is { } disk ? [new(selectBytes(disk))] : [];
 
     private static IEnumerable<Measurement<int>> Flag(bool isSet) => [new(isSet ? 1 : 0)];
 

@@ -100,10 +100,10 @@ public static class NetworkTelemetry
     }
 
     /// <summary>True if an environment variable sets this for all signals or for this one.</summary>
-    private static bool IsGiven(string what, string signal) =>
+    private static bool IsGiven(string setting, string signal) =>
         new[]
         {
-            $"OTEL_EXPORTER_OTLP_{what}",
-            $"OTEL_EXPORTER_OTLP_{signal.Split('/')[1].ToUpperInvariant()}_{what}",
+            $"OTEL_EXPORTER_OTLP_{setting}",
+            $"OTEL_EXPORTER_OTLP_{signal.Split('/')[1].ToUpperInvariant()}_{setting}",
         }.Any(it => !string.IsNullOrEmpty(Environment.GetEnvironmentVariable(it)));
 }

@@ -56,7 +56,7 @@ internal sealed class ImportedPosts(
             return null;
         }
 
-        var wrong = await wrongPictures.Find(text, updates.FirstOrDefault(), cancellation);
+        var wrong = await wrongPictures.FindAndRemember(text, updates.FirstOrDefault(), cancellation);
         var isOurs = update is null || update.History.AcceptsExport;
         if (kept != id && !isOurs)
         {

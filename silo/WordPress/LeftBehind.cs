@@ -62,8 +62,8 @@ internal sealed class LeftBehind
     public int WrongPictures => _all.Count(it => it.Place == -2);
 
     /// <summary>These come before everything else.</summary>
-    public void AddWrongPicture(ImportedText post, string what) =>
-        _all.Add(Line(post.Item.Type, post.Item.Id, $"{Name(post.Item, post.Title)}: {what}") with { Place = -2 });
+    public void AddWrongPicture(ImportedText post, string finding) =>
+        _all.Add(Line(post.Item.Type, post.Item.Id, $"{Name(post.Item, post.Title)}: {finding}") with { Place = -2 });
 
     public void Add(WordPressItem item, string title, string why) =>
         _all.Add(Line(item.Type, item.Id, $"{Name(item, title)}: {why}"));

@@ -55,18 +55,18 @@ internal sealed class WordPressImport(
 
     private readonly LeftBehind left = new();
 
-    /// <param name="of">The site to import.</param>
+    /// <param name="source">The site to import.</param>
     /// <param name="progress">Called with the number of finished items, and of all items.</param>
     /// <param name="cancellation">Interrupts the import; another one continues it.</param>
     /// <exception cref="SiloRefusedException">The file cannot be read, or the owner is not a centre.</exception>
     public async Task<WordPressReport> Run(
-        WordPressSite of,
+        WordPressSite source,
         Action<long, long> progress,
         CancellationToken cancellation
     )
     {
-        var site = await Read(of, cancellation);
-        Uploads uploads = new(site.Export, of.Uploads);
+        var site = await Read(source, cancellation);
+        Uploads uploads = new(site.Export, source.Uploads);
         ReusedBlocks blocks = new(site.Export);
         SiteRedirects redirects = new(grains, store, clock, site);
         ImportedPages pages = new(grains, store, written, redirects, site, left);
@@ -110,7 +110,7 @@ internal sealed class WordPressImport(
         SiteMenus.Report(site.Export, left);
         await redirects.ReportDeleted(written, left, cancellation);
         await redirects.LeadUploads(uploads, cancellation);
-        await redirects.LeadLists(of.Here, cancellation);
+        await redirects.LeadLists(source.Here, cancellation);
         return new(
             posts.Added,
             pages.Added,
@@ -156,7 +156,7 @@ internal sealed class WordPressImport(
         }
     }
 
-    private async Task<ImportedSite> Read(WordPressSite of, CancellationToken cancellation)
+    private async Task<ImportedSite> Read(WordPressSite source, CancellationToken cancellation)
     {
         var centres = await grains.CentreQueries.List(
             kind: null,
@@ -166,14 +166,14 @@ internal sealed class WordPressImport(
             MostCentres,
             cancellation
         );
-        if (of.Owner is not null && centres.All(it => it.Id.Value != of.Owner))
+        if (source.Owner is not null && centres.All(it => it.Id.Value != source.Owner))
         {
             throw new SiloRefusedException(
-                $"There is no centre '{of.Owner}'. Choose one of these with --import-owner: {string.Join(", ", centres.Select(it => it.Id))}."
+                $"There is no centre '{source.Owner}'. Choose one of these with --import-owner: {string.Join(", ", centres.Select(it => it.Id))}."
             );
         }
 
-        var export = WordPressExport.Read(of.File);
+        var export = WordPressExport.Read(source.File);
         foreach (var item in export.Items.Where(it => it.Id == 0))
         {
             left.Add(item, ImportedSite.Plain(item.Title), "it has no id in the file");
@@ -184,7 +184,7 @@ internal sealed class WordPressImport(
             {
                 Items = export.Items.RemoveAll(it => it.Id == 0),
             },
-            of.Owner is { } owner ? new OrganisationId(owner) : null,
+            source.Owner is { } owner ? new OrganisationId(owner) : null,
             centres
         );
     }

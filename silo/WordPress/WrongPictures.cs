@@ -10,32 +10,43 @@ namespace NetworkBackend.Silo.WordPress;
 internal sealed class WrongPictures(IGrainFactory grains, ImportedSite site, Uploads uploads)
 {
     private readonly ConcurrentBag<(ImportedText Post, UpdateId Update, PictureId Picture)> _wrong = [];
-    private readonly ConcurrentDictionary<PictureId, bool> _shown = [];
+    private readonly ConcurrentDictionary<PictureId, bool> _shownByAnyPost = [];
 
-    /// <summary>Looks at all revisions, so that every import reports a picture until it is erased.</summary>
-    public async Task<List<PictureId>> Find(ImportedText post, PostCopy? update, CancellationToken cancellation)
+    /// <summary>Returns the wrong pictures of a post, and remembers them and its right ones for <see cref="Report"/>.</summary>
+    /// <remarks>Looks at all revisions, so that every import reports a picture until it is erased.</remarks>
+    public async Task<List<PictureId>> FindAndRemember(
+        ImportedText post,
+        PostCopy? update,
+        CancellationToken cancellation
+    )
     {
         // An export of posts alone does not say what their galleries showed.
-        if (uploads.All.Count == 0 || (update?.View.Owner ?? site.OwnerOf(post.Item)) is not { } owner)
+        if (uploads.All.Count == 0)
         {
             return [];
         }
 
-        HashSet<PictureId> shown = [];
-        foreach (var picture in PostPicture.AllOf(post, uploads).Where(it => uploads.ReasonAgainst(it.Upload) is null))
+        var knownOwner = update?.View.Owner ?? site.OwnerOf(post.Item);
+        if (knownOwner is not { } owner)
         {
-            shown.Add(new($"pic-{site.DigestOf(picture.Upload, owner.Value)}"));
-            shown.Add(new($"pic-{site.DigestOf(picture.Upload, owner.Value, isOld: true)}"));
+            return [];
         }
 
-        foreach (var picture in shown)
+        HashSet<PictureId> shownByThisPost = [];
+        foreach (var picture in PostPicture.AllOf(post, uploads).Where(it => uploads.ReasonAgainst(it.Upload) is null))
         {
-            _shown[picture] = true;
+            shownByThisPost.Add(new($"pic-{site.DigestOf(picture.Upload, owner.Value)}"));
+            shownByThisPost.Add(new($"pic-{site.DigestOf(picture.Upload, owner.Value, isOld: true)}"));
+        }
+
+        foreach (var picture in shownByThisPost)
+        {
+            _shownByAnyPost[picture] = true;
         }
 
         List<PictureId> wrong = [];
         var imported = update?.History.ExportedPictures ?? [];
-        foreach (var picture in imported.Except(shown))
+        foreach (var picture in imported.Except(shownByThisPost))
         {
             if ((await grains.Picture(picture).Get(cancellation)).Succeeded)
             {
@@ -51,10 +62,10 @@ internal sealed class WrongPictures(IGrainFactory grains, ImportedSite site, Upl
     {
         foreach (var (post, update, picture) in _wrong)
         {
-            var now = (await grains.Update(update).Get(Caller.Public, cancellation)).Value;
-            var isPublic = now?.Content.Pictures.Any(it => it.Id == picture) == true;
+            var published = (await grains.Update(update).Get(Caller.Public, cancellation)).Value;
+            var isPublic = published?.Content.Pictures.Any(it => it.Id == picture) == true;
             var state = isPublic ? "still shows" : "no longer shows";
-            var advice = _shown.ContainsKey(picture)
+            var advice = _shownByAnyPost.ContainsKey(picture)
                 ? "another post did show it, so it need not be erased"
                 : $"erase it with DELETE /v1/pictures/{picture}";
             var finding = $"an earlier import took the picture {picture}, which the post may not have shown";

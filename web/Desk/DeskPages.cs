@@ -90,7 +90,8 @@ internal sealed class DeskPages(
         }
 
         // Only staff have editors, and converting their texts is much work.
-        if ((page.Least == Role.None ? request.Form : EditedTexts.Applied(request.Form)) is not { } form)
+        var form = page.Least == Role.None ? request.Form : EditedTexts.Applied(request.Form);
+        if (form is null)
         {
             return await NotSaved(request.With(request.At.Words.TooLong(new(EditedTexts.Limit))), cancellation);
         }

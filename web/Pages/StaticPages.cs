@@ -111,7 +111,8 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
         var text = written.Value is { } page
             ? Languages.Choose(page.Texts, language ?? words.Language, it => it.Language)
             : null;
-        if ((text is null ? FixedText(id, words) : (text.Title, text.Body)) is not { } says)
+        var available = text is null ? FixedText(id, words) : (text.Title, text.Body);
+        if (available is not { } content)
         {
             return SiteRefusals.NoSuchPage;
         }
@@ -127,9 +128,9 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
         return await renderer.Render<StaticPage>(
             at,
             new ShownText(
-                says.Title,
+                content.Title,
                 LanguageOf(id) ?? text?.Language ?? words.Language,
-                HtmlSanitizer.OfMarkdown(says.Text.Replace("](/", $"]({at.Host}/", StringComparison.Ordinal)),
+                HtmlSanitizer.OfMarkdown(content.Text.Replace("](/", $"]({at.Host}/", StringComparison.Ordinal)),
                 [.. centres.OrderBy(it => it.Profile.Kind).ThenBy(it => it.Profile.Name, StringComparer.Ordinal)],
                 network,
                 written.Value?.Centre,

@@ -9,19 +9,19 @@ namespace NetworkBackend.Web.Search;
 internal static class HighlightedText
 {
     /// <summary>Returns encoded HTML with the matches in <c>mark</c> elements.</summary>
-    public static MarkupString Html(MarkedText of)
+    public static MarkupString Html(MarkedText marked)
     {
         StringBuilder html = new();
         var end = 0;
-        foreach (var mark in of.Marks)
+        foreach (var mark in marked.Marks)
         {
-            html.Append(WebUtility.HtmlEncode(of.Text[end..mark.Start]))
+            html.Append(WebUtility.HtmlEncode(marked.Text[end..mark.Start]))
                 .Append("<mark>")
-                .Append(WebUtility.HtmlEncode(of.Text.Substring(mark.Start, mark.Length)))
+                .Append(WebUtility.HtmlEncode(marked.Text.Substring(mark.Start, mark.Length)))
                 .Append("</mark>");
             end = mark.Start + mark.Length;
         }
 
-        return new(html.Append(WebUtility.HtmlEncode(of.Text[end..])).ToString());
+        return new(html.Append(WebUtility.HtmlEncode(marked.Text[end..])).ToString());
     }
 }

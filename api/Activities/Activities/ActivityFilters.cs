@@ -80,7 +80,7 @@ internal sealed record ActivityListFilter(ActivityFilter Filter, Page Page, Acti
     }
 
     /// <summary>An activity's sort key, for cursors.</summary>
-    public static string Key(ActivityView of) => TimeKey.Write(of.Dated, of.Id.Value);
+    public static string Key(ActivityView activity) => TimeKey.Write(activity.Dated, activity.Id.Value);
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {

@@ -76,20 +76,20 @@ internal sealed class AgendaEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var days = filter.Selection!;
-        var at = await contexts.Of(days.Selection, http);
-        if (SelectionContexts.Unknown(days.Selection, at, ProblemOfUnknown) is { } problem)
+        var agendaSelection = filter.Selection!;
+        var site = await contexts.Of(agendaSelection.Selection, http);
+        if (SelectionContexts.Unknown(agendaSelection.Selection, site, ProblemOfUnknown) is { } problem)
         {
             return problem;
         }
 
         var agenda = await grains.AgendaQueries.Read(
-            days,
+            agendaSelection,
             filter.Page.AfterOccurrence,
             filter.Page.Limit,
             cancellation
         );
-        return AgendaResponse.Of(agenda, filter.Page.NextOf(agenda), at);
+        return AgendaResponse.Of(agenda, filter.Page.NextOf(agenda), site);
     }
 
     private static Problem? ProblemOfUnknown(string parameter) =>

@@ -48,7 +48,7 @@ internal sealed record ComparisonListFilter(ComparisonFilter Filter, Page Page, 
     }
 
     /// <summary>An activity's sort key, for cursors.</summary>
-    public static string Key(ComparedResult of) => TimeKey.Write(of.Dated, of.Activity.Value);
+    public static string Key(ComparedResult result) => TimeKey.Write(result.Dated, result.Activity.Value);
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {

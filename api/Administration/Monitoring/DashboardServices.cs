@@ -38,9 +38,9 @@ internal static class DashboardServices
         Remove(services, it => it.ServiceType == typeof(ILoggerProvider) && !earlier.Contains(it));
     }
 
-    private static void Remove(IServiceCollection services, Func<ServiceDescriptor, bool> which)
+    private static void Remove(IServiceCollection services, Func<ServiceDescriptor, bool> predicate)
     {
-        foreach (var service in services.Where(which).ToList())
+        foreach (var service in services.Where(predicate).ToList())
         {
             services.Remove(service);
         }

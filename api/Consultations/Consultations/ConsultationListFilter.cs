@@ -65,7 +65,8 @@ internal sealed record ConsultationListFilter(
         || (consultation.Deadline, consultation.Id.Value).CompareTo((Before.Deadline, Before.Id.Value)) < 0;
 
     /// <summary>A consultation's sort key, for cursors.</summary>
-    public static string Key(ConsultationView of) => TimeKey.Write(of.Deadline, of.Id.Value);
+    public static string Key(ConsultationView consultation) =>
+        TimeKey.Write(consultation.Deadline, consultation.Id.Value);
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {

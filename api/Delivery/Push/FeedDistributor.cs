@@ -60,11 +60,11 @@ internal sealed partial class FeedDistributor(
     }
 
     /// <summary>A document that cannot be rendered does not delay the others.</summary>
-    private async Task Try(Func<Task> what, CancellationToken cancellation)
+    private async Task Try(Func<Task> action, CancellationToken cancellation)
     {
         try
         {
-            await what();
+            await action();
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {

@@ -218,6 +218,6 @@ internal sealed record DeliveryListFilter(DeliveryState? State, Page Page, Deliv
         key?.Split(' ') is [var ticks, var id]
         && long.TryParse(ticks, NumberStyles.None, CultureInfo.InvariantCulture, out var at)
         && at <= DateTimeOffset.MaxValue.UtcTicks
-            ? new(new(at, TimeSpan.Zero), id)
+            ? new(new DateTimeOffset(at, TimeSpan.Zero), id)
             : null;
 }

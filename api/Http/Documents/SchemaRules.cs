@@ -69,12 +69,12 @@ internal static class SchemaRules
         }
     }
 
-    private static OpenApiSchema Named(string name, VocabularyAttribute of) =>
+    private static OpenApiSchema Named(string name, VocabularyAttribute vocabulary) =>
         new()
         {
             Type = JsonSchemaType.String,
-            Description = of.Description,
-            Enum = [.. of.Words.Select(word => (JsonNode)word)],
+            Description = vocabulary.Description,
+            Enum = [.. vocabulary.Words.Select(word => (JsonNode)word)],
             Metadata = new Dictionary<string, object> { [NameInTheDocument] = name },
         };
 
@@ -138,9 +138,9 @@ internal static class SchemaRules
     }
 
     /// <summary>Annotates the properties itself, because the framework skips them for the elements of a nullable list.</summary>
-    private static void AnnotateMembers(OpenApiSchema schema, JsonTypeInfo of)
+    private static void AnnotateMembers(OpenApiSchema schema, JsonTypeInfo typeInfo)
     {
-        foreach (var property in of.Properties)
+        foreach (var property in typeInfo.Properties)
         {
             if (schema.Properties?.TryGetValue(property.Name, out var member) == true && member is OpenApiSchema inner)
             {

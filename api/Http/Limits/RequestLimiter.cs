@@ -90,7 +90,7 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
 
     private static ConcurrencyLimiter Capacity(int number, int waiting) =>
         new(
-            new()
+            new ConcurrencyLimiterOptions()
             {
                 PermitLimit = number,
                 QueueLimit = waiting,

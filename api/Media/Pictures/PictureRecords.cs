@@ -92,5 +92,6 @@ internal sealed record PicturePatch : IMergePatch
     [Range(0, 100)]
     public int? FocusY { get; init; }
 
-    public PictureCaption Of(PictureCaption now) => new(Alt ?? now.Alt, FocusX ?? now.FocusX, FocusY ?? now.FocusY);
+    public PictureCaption Of(PictureCaption current) =>
+        new(Alt ?? current.Alt, FocusX ?? current.FocusX, FocusY ?? current.FocusY);
 }

@@ -66,7 +66,8 @@ internal sealed record PictureUpload(
             return Refused(GatewayProblems.IdempotencyKey);
         }
 
-        if ((query.Problem ?? Missing(owner, request.Query.ContainsKey("alt"), caption)) is { } wrong)
+        var wrong = query.Problem ?? Missing(owner, request.Query.ContainsKey("alt"), caption);
+        if (wrong is not null)
         {
             return Refused(wrong);
         }
@@ -77,7 +78,8 @@ internal sealed record PictureUpload(
         }
 
         var (bytes, problem) = await BodyReader.ReadBytes(request, IsPicture, GatewayProblems.MediaType, Largest);
-        if ((problem ?? (bytes.Length == 0 ? noFile : null)) is { } refused)
+        var refused = problem ?? (bytes.Length == 0 ? noFile : null);
+        if (refused is not null)
         {
             return Refused(refused);
         }

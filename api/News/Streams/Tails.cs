@@ -17,7 +17,7 @@ internal sealed class Tails(IGrainFactory grains, ILogger<Tail> log) : ISingleto
         {
             if (!_tails.TryGetValue((feed, language), out var tail))
             {
-                tail = feed is { } of ? new FeedTail(of, language, grains, log) : new ChangeTail(grains, log);
+                tail = feed is { } feedId ? new FeedTail(feedId, language, grains, log) : new ChangeTail(grains, log);
                 _tails.Add((feed, language), tail);
                 tail.Begin();
             }

@@ -49,8 +49,8 @@ internal sealed record UpdateListFilter(UpdateFilter Filter, Page Page, UpdateCu
     }
 
     /// <summary>An update's sort key, for cursors.</summary>
-    public static string Key(UpdateSummary of) =>
-        TimeKey.Write(of.Update.Published ?? of.Update.Created, of.Update.Id.Value);
+    public static string Key(UpdateSummary summary) =>
+        TimeKey.Write(summary.Update.Published ?? summary.Update.Created, summary.Update.Id.Value);
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {

@@ -62,7 +62,7 @@ internal sealed record SyncResponse(SyncCounts Counts, ImmutableArray<SyncedMemb
     {
         int Count(SyncResult result) => results.Count(it => it.Result == result);
         return new(
-            new(
+            new SyncCounts(
                 Count(SyncResult.Invited),
                 Count(SyncResult.Accepted),
                 Count(SyncResult.Added),

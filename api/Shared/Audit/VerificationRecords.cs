@@ -37,7 +37,7 @@ internal sealed record VerificationResponse(
 {
     public static VerificationResponse Of(VerifiedSlice slice, Page page) =>
         new(
-            new(slice.Streams, slice.Events, slice.Texts),
+            new CheckedResponse(slice.Streams, slice.Events, slice.Texts),
             slice.From,
             slice.Next is { } next ? page.Next(next) : null,
             slice.Broken is { } fault ? new(fault.Stream, fault.Version, fault.Position, fault.Problem) : null,

@@ -28,10 +28,10 @@ internal sealed partial record ExportedKind(
     /// <summary>The paths that belong to a resource and are in no part, in the same form.</summary>
     public ImmutableArray<string> Related => [.. RelatedUrls.Templates(Type).Except(All.Select(it => it.Url))];
 
-    /// <param name="thing">The type of resource.</param>
+    /// <param name="kind">The type of resource.</param>
     /// <param name="response">What the resource's own endpoint returns.</param>
-    public static ExportedKind Of<TView>(int place, ChangedThing thing, Func<TView, object> response) =>
-        new(place, thing, async (it, range, cancellation) =>
+    public static ExportedKind Of<TView>(int place, ChangedThing kind, Func<TView, object> response) =>
+        new(place, kind, async (it, range, cancellation) =>
             ExportedLines.Of(await it.Read<TView>(range, cancellation), response)
         );
 

@@ -55,8 +55,8 @@ internal sealed partial record SearchFilter(Selection Selection, Page Page, Sear
     }
 
     /// <summary>The cursor's key for a result.</summary>
-    public static string Key(FoundThing of) =>
-        string.Create(CultureInfo.InvariantCulture, $"{of.Place.Tier} {of.Place.Number}");
+    public static string Key(FoundThing hit) =>
+        string.Create(CultureInfo.InvariantCulture, $"{hit.Place.Tier} {hit.Place.Number}");
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {

@@ -43,9 +43,9 @@ internal static partial class CallRedaction
         }
 
         var text = exception.ToString();
-        foreach (var said in Messages(exception))
+        foreach (var exceptionMessage in Messages(exception))
         {
-            text = text.Replace(said, Cut(said), StringComparison.Ordinal);
+            text = text.Replace(exceptionMessage, Cut(exceptionMessage), StringComparison.Ordinal);
         }
 
         return new RedactedCallException(Cut(exception.Message), text);

@@ -210,6 +210,9 @@ public sealed partial record ActivityProfile(
     public bool Asks(SignUpQuestion question) => Questions?.Contains(question) == true;
 
     /// <summary>What is asked after a change to this description, in the order of the form; null for nothing.</summary>
-    public ImmutableArray<SignUpQuestion>? QuestionsAfter(ImmutableArray<SignUpQuestion>? was) =>
-        (Questions ?? was) is { IsDefaultOrEmpty: false } asked ? [.. asked.Distinct().Order()] : null;
+    public ImmutableArray<SignUpQuestion>? QuestionsAfter(ImmutableArray<SignUpQuestion>? was)
+    {
+        var questions = Questions ?? was;
+        return questions is { IsDefaultOrEmpty: false } asked ? [.. asked.Distinct().Order()] : null;
+    }
 }

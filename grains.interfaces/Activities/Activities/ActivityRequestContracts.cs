@@ -126,7 +126,8 @@ public sealed partial record ActivityChange(
             };
         }
 
-        return (whole ?? now) is { } profile && Fields is { } fields ? fields.Applied(profile) : whole;
+        var baseProfile = whole ?? now;
+        return baseProfile is { } profile && Fields is { } fields ? fields.Applied(profile) : whole;
     }
 
     /// <summary>On how many days somebody has to be there for a certificate; 0 for no such limit.</summary>

@@ -166,7 +166,7 @@ public sealed partial record AgendaCursor(DateTimeOffset Starts, string Id)
             return null;
         }
 
-        return ticks <= DateTime.MaxValue.Ticks ? new(new(ticks, TimeSpan.Zero), id) : null;
+        return ticks <= DateTime.MaxValue.Ticks ? new(new DateTimeOffset(ticks, TimeSpan.Zero), id) : null;
     }
 
     /// <summary>Returns it as a text that is safe in a URL.</summary>

@@ -34,7 +34,8 @@ public sealed partial record Moment(DateTimeOffset? Instant, DateTime? Local)
         }
 
         // Time zone conversion would overflow near the limits of DateTime.
-        if ((moment?.Instant?.Year ?? moment?.Local?.Year) is not (>= 1900 and < 9000))
+        var year = moment?.Instant?.Year ?? moment?.Local?.Year;
+        if (year is null or < 1900 or >= 9000)
         {
             moment = null;
         }

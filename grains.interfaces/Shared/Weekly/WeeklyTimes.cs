@@ -58,9 +58,17 @@ public sealed partial record TimeOfDay(TimeOnly Starts, TimeOnly Ends, bool Over
     /// and a night (20–08).
     /// </summary>
     [JsonIgnore]
-    public bool LooksLikeSlip =>
-        EndsNextDay
-        && (Ends.ToTimeSpan().TotalHours, Length.TotalHours) is not ((0, _) or (<= 6, <= 16) or (<= 9, <= 12));
+    public bool LooksLikeSlip
+    {
+        get
+        {
+            var endHour = Ends.ToTimeSpan().TotalHours;
+            var endsAtMidnight = endHour == 0;
+            var isLateEvening = endHour <= 6 && Length.TotalHours <= 16;
+            var isNight = endHour <= 9 && Length.TotalHours <= 12;
+            return EndsNextDay && !endsAtMidnight && !isLateEvening && !isNight;
+        }
+    }
 }
 
 /// <summary>One or more days that differ from other weeks. Of several for one day, the one for the fewest days applies.</summary>

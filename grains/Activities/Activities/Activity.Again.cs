@@ -1,3 +1,4 @@
+using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
@@ -21,14 +22,16 @@ internal sealed partial record Activity
             return (null, refusal);
         }
 
-        var (starts, notStarts) = Oslo.InstantOf(again.Starts);
-        var (ends, notEnds) = again.Ends is { } given ? Oslo.InstantOf(given) : (null, null);
-        if ((notStarts ?? notEnds) is { } mistimed)
+        var (starts, startRefusal) = Oslo.InstantOf(again.Starts);
+        var (ends, endRefusal) = again.Ends is { } given ? Oslo.InstantOf(given) : (null, null);
+        var timeRefusal = startRefusal ?? endRefusal;
+        if (timeRefusal is not null)
         {
-            return (null, mistimed);
+            return (null, timeRefusal);
         }
 
-        if ((ends ?? Schedule.EndFrom(starts!.Value)) is not { } end)
+        var chosenEnd = ends ?? Schedule.EndFrom(starts!.Value);
+        if (chosenEnd is not { } end)
         {
             return (null, ActivityRefusals.NoTime);
         }
@@ -55,10 +58,10 @@ internal sealed partial record Activity
             owner,
             profile,
             Format,
-            new(new(starts, Local: null), new(end, Local: null), Period: null),
+            new ActivityTime(new Moment(starts, Local: null), new Moment(end, Local: null), Period: null),
             SessionsAt(starts!.Value),
             Organisers: [],
-            new(WithoutShares(Seats.Physical), WithoutShares(Seats.Digital), null),
+            new SeatPlan(WithoutShares(Seats.Physical), WithoutShares(Seats.Digital), null),
             Rules
         )
         {

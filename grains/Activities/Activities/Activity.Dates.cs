@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
@@ -96,7 +97,7 @@ internal sealed partial record Activity
         };
 
     private static ActivityTime TimeOf(DateOption date) =>
-        new(new(date.Starts, null), new(date.Ends, null), Period: null);
+        new(new Moment(date.Starts, null), new Moment(date.Ends, null), Period: null);
 
     private ImmutableArray<ProgrammeSession> SessionsAt(DateTimeOffset starts) =>
         [

@@ -58,7 +58,8 @@ internal sealed partial record Activity
         DateTimeOffset now
     )
     {
-        if ((ForOrganisers(by) ?? Stale(basedOn)) is { } refusal)
+        var refusal = ForOrganisers(by) ?? Stale(basedOn);
+        if (refusal is not null)
         {
             return refusal;
         }
@@ -120,7 +121,8 @@ internal sealed partial record Activity
             ? (Facts with { Profile = profile }, ActivityDraft.Check(profile))
             : ActivityDraft.FactsOf(profile, change.Time, Times, change.Programme, Facts.Programme);
         var (meeting, meetingRefusal) = ActivityDraft.MeetingOf(change.Meeting, Facts.Meeting);
-        if ((factsRefusal ?? meetingRefusal) is { } refusal)
+        var refusal = factsRefusal ?? meetingRefusal;
+        if (refusal is not null)
         {
             return refusal;
         }
@@ -194,9 +196,9 @@ internal sealed partial record Activity
     /// <summary>True if there would be fewer seats than people who have them. Then a change of the format shows first whom it concerns.</summary>
     private bool TakesSeats(PlannedSeats seats)
     {
-        var then = Seats.Planned(seats.Physical, seats.Digital);
-        return (IsFewer(seats.Physical, Seats.Physical?.Plan) && then.Physical!.IsOverfull)
-            || (IsFewer(seats.Digital, Seats.Digital?.Plan) && then.Digital!.IsOverfull);
+        var replanned = Seats.Planned(seats.Physical, seats.Digital);
+        return (IsFewer(seats.Physical, Seats.Physical?.Plan) && replanned.Physical!.IsOverfull)
+            || (IsFewer(seats.Digital, Seats.Digital?.Plan) && replanned.Digital!.IsOverfull);
     }
 
     private static bool IsFewer(PoolPlan? after, PoolPlan? before)

@@ -139,10 +139,10 @@ internal sealed partial record Activity
     }
 
     /// <summary>A repeat that the pool does not count has no seats to give back. It is told the same as if it had.</summary>
-    private bool HasRoomToGrow(Pool pool, Registration who, Registration then) =>
+    private bool HasRoomToGrow(Pool pool, Registration who, Registration enlarged) =>
         who.RepeatOf is null
-            ? pool.Leave(who).HasRoomFor(then, Rules.MostPasses)
-            : pool.HasRoomFor(then with { Party = then.Party - who.Party }, Rules.MostPasses);
+            ? pool.Leave(who).HasRoomFor(enlarged, Rules.MostPasses)
+            : pool.HasRoomFor(enlarged with { Party = enlarged.Party - who.Party }, Rules.MostPasses);
 
     /// <summary>Confirms the mode of attendance after a format or schedule change, or switches to the other mode.</summary>
     public Decision<ActivityEvent> Choose(RegistrationId id, AttendanceMode mode, DateTimeOffset now)

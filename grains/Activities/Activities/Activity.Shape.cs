@@ -34,7 +34,8 @@ internal sealed partial record Activity
         bool isHouseMissing = false
     )
     {
-        if ((ForOrganisers(by) ?? Stale(basedOn) ?? CheckInput(change)) is { } refused)
+        var refused = ForOrganisers(by) ?? Stale(basedOn) ?? CheckInput(change);
+        if (refused is not null)
         {
             return refused;
         }
@@ -67,7 +68,8 @@ internal sealed partial record Activity
         DateTimeOffset now
     )
     {
-        if ((ForOrganisers(by) ?? Stale(basedOn) ?? CheckInput(shape)) is { } refusal)
+        var refusal = ForOrganisers(by) ?? Stale(basedOn) ?? CheckInput(shape);
+        if (refusal is not null)
         {
             return refusal;
         }
@@ -128,7 +130,7 @@ internal sealed partial record Activity
     {
         var ofDays = change.Days.SelectMany(it => new[] { it.Starts, it.Ends });
         Moment?[] times = [change.Starts, change.Ends, change.AddedDay?.Starts, .. ofDays];
-        var isMistyped = times.Any(it => (it?.Local?.Year ?? it?.Instant?.Year) is < 1000 or > 9000);
+        var isMistyped = times.Select(it => it?.Local?.Year ?? it?.Instant?.Year).Any(year => year is < 1000 or > 9000);
         return isMistyped ? ActivityRefusals.MistypedYear : ShapeChangeFields.All.Check(change);
     }
 
@@ -439,7 +441,7 @@ internal sealed partial record Activity
             return (null, ActivityRefusals.SeatsOfNothing);
         }
 
-        if (format != ActivityFormat.Digital && (change.Physical ?? physical) is null)
+        if (format != ActivityFormat.Digital && change.Physical is null && physical is null)
         {
             return (null, ActivityRefusals.NoSeatsForMode);
         }

@@ -139,7 +139,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
     public IEnumerable<ActivityEvent> ErasedAgain(RepeatedErasure<Activity, ActivityEvent> erased)
     {
         yield return new ActivityRedacted(erased.Hashes, erased.Reason.Body);
-        if (erased.Now is { Facts: { Profile: { Title: "" } profile } facts } now)
+        if (erased.Now is { Facts: { Profile: { Title: "" } profile } facts } current)
         {
             facts = facts with
             {
@@ -148,7 +148,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
                 Welcome = null,
                 Programme = facts.Programme.RemoveAll(it => it.Title.Length == 0),
             };
-            yield return new ActivityChanged(facts, now.Rules, erased.At);
+            yield return new ActivityChanged(facts, current.Rules, erased.At);
         }
     }
 

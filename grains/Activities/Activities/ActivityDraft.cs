@@ -38,7 +38,8 @@ internal static class ActivityDraft
         {
             var (from, startRefusal) = Oslo.InstantOf(starts);
             var (to, endRefusal) = Oslo.InstantOf(ends);
-            if ((startRefusal ?? endRefusal) is { } refusal)
+            var refusal = startRefusal ?? endRefusal;
+            if (refusal is not null)
             {
                 return (null, refusal);
             }
@@ -221,7 +222,8 @@ internal static class ActivityDraft
             var (from, startRefusal) = Oslo.InstantOf(session.Starts);
             var (to, endRefusal) = Oslo.InstantOf(session.Ends);
             string?[] lines = [session.Title, session.Track, session.Room, .. session.Speakers.Select(who => who.Role)];
-            if ((startRefusal ?? endRefusal) is { } refusal)
+            var refusal = startRefusal ?? endRefusal;
+            if (refusal is not null)
             {
                 return ([], refusal);
             }

@@ -234,7 +234,13 @@ internal sealed partial class ActivityGrain
     private ActivityParticipants Participants()
     {
         ForgetIfUnknown();
-        _participants ??= new(new(Id, Journal, Record, Clock), registrants, followUps, store, GrainFactory);
+        _participants ??= new(
+            new ActivityRecorder(Id, Journal, Record, Clock),
+            registrants,
+            followUps,
+            store,
+            GrainFactory
+        );
         return _participants;
     }
 }

@@ -41,7 +41,7 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
         var members = JournalJson.Read<ImmutableArray<CentreConsent>>(row.TextOrNull("members") ?? "[]");
         var isFull = by.MayReadFor(owner) || others.Parties.Concat(members.Parties).Any(by.MayReadFor);
         return new(
-            Id: new(row.Text("id")),
+            Id: new ActivityId(row.Text("id")),
             Revision: (int)row.Long("revision"),
             State: row.Value<ActivityState>("state"),
             Owner: owner,

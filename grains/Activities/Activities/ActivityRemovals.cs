@@ -91,7 +91,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
                 }
             ),
             RemovedNetworks.Step => state.RemoveNetwork(
-                new(new(removal.Subject), RemovalContext.Reason.Body),
+                new(new NetworkId(removal.Subject), RemovalContext.Reason.Body),
                 context.Now
             ),
             DoorLinkEnded when state.Door?.Id == removal.Subject => new DoorLinkWithdrawn(),

@@ -1,4 +1,5 @@
 using NetworkBackend.Centres;
+using NetworkBackend.Members;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
@@ -48,7 +49,7 @@ internal sealed class AttendanceQuery
 
     public static AttendanceCount View(IRow row) =>
         new(
-            new(row.Text("centre")),
+            new OrganisationId(row.Text("centre")),
             row.TextOrNull("profile") is { } profile
                 ? JournalJson.Read<CentreProfile>(profile).Name
                 : row.Text("centre"),

@@ -32,7 +32,8 @@ internal static class Contact
         {
             ([], []) => true,
             ([], _) or (_, []) => first.FirstOrDefault() == second.FirstOrDefault(),
-            ([var was], [var now]) => IsSwapped(was, now) || (first[0] == second[0] && IsOneLetter(was, now)),
+            ([var was], [var replacement]) => IsSwapped(was, replacement)
+                || (first[0] == second[0] && IsOneLetter(was, replacement)),
             _ => false,
         };
     }
@@ -64,12 +65,12 @@ internal static class Contact
         };
 
     /// <summary>True if the e-mail address is another one, or was added or removed.</summary>
-    public static bool HasOtherAddress(RegistrantDetails was, RegistrantDetails now) =>
-        Address(was.Email ?? "") != Address(now.Email ?? "");
+    public static bool HasOtherAddress(RegistrantDetails was, RegistrantDetails corrected) =>
+        Address(was.Email ?? "") != Address(corrected.Email ?? "");
 
     /// <summary>True if a telephone number was replaced or removed. Nothing can have been sent to one that was missing.</summary>
-    public static bool HasOtherNumber(RegistrantDetails was, RegistrantDetails now) =>
-        was.Phone is { } phone && Digits(phone) != Digits(now.Phone ?? "");
+    public static bool HasOtherNumber(RegistrantDetails was, RegistrantDetails corrected) =>
+        was.Phone is { } phone && Digits(phone) != Digits(corrected.Phone ?? "");
 
     /// <summary>The address or number in one form, however it was typed.</summary>
     public static string Normal(RegistrantDetails details) =>
@@ -100,7 +101,9 @@ internal static class Contact
 
     /// <summary>True if two neighbouring letters have changed places.</summary>
     private static bool IsSwapped(string one, string other) =>
-        Different(one, other) is ({ Length: 2 } was, { Length: 2 } now) && was[0] == now[1] && was[1] == now[0];
+        Different(one, other) is ({ Length: 2 } was, { Length: 2 } replacement)
+        && was[0] == replacement[1]
+        && was[1] == replacement[0];
 
     /// <summary>What is between the same beginning and the same end.</summary>
     private static (string One, string Other) Different(string one, string other)

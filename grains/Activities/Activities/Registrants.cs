@@ -82,7 +82,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
 
     /// <summary>True if the person has this name, or had it when the organisation last sent them.</summary>
     public bool IsNamed(Registrant who, string name) =>
-        who.Sent?.Name == NameOf(name) || (who.Details?.Name is { } now && NameOf(now) == NameOf(name));
+        who.Sent?.Name == NameOf(name) || (who.Details?.Name is { } currentName && NameOf(currentName) == NameOf(name));
 
     /// <summary>The registrations of a participant who cancelled and whose details are erased.</summary>
     public Task<ImmutableArray<LeftParticipant>> Left(
@@ -524,13 +524,17 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         );
 
     private static Registrant View(IRow row) =>
-        new(new(row.Text("registration")), new(row.Text("person")), row.IdOrNull<OrganisationId>("organisation"))
+        new(
+            new RegistrationId(row.Text("registration")),
+            new(row.Text("person")),
+            row.IdOrNull<OrganisationId>("organisation")
+        )
         {
             IsEntered = row.TextOrNull("name") is not null,
             IsMerged = row.Bool("merged"),
             Language = row.TextOrNull("language"),
             Links = new(
-                Own: new(row.IdOrNull<PersonId>("link"), row.Text("link_salt")),
+                Own: new StoredLink(row.IdOrNull<PersonId>("link"), row.Text("link_salt")),
                 Seat: new(row.IdOrNull<PersonId>("seat_link"), row.Text("seat_salt")),
                 Mailed: row.Bool("mails_seat_link") ? LinkKind.Seat : LinkKind.Own
             ),
@@ -549,7 +553,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         var food = row.TextOrNull("food");
         var overnight = row.TextOrNull("overnight");
         var transport = row.TextOrNull("transport");
-        return (food ?? overnight ?? transport) is null
+        return food is null && overnight is null && transport is null
             ? null
             : new(food, overnight is null ? null : overnight == Yes, transport);
     }
@@ -563,7 +567,11 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         };
 
     private static PersonRegistration OfPerson(IRow row) =>
-        new(new(row.Text("activity")), new(row.Text("registration")), row.IdOrNull<OrganisationId>("organisation"));
+        new(
+            new ActivityId(row.Text("activity")),
+            new RegistrationId(row.Text("registration")),
+            row.IdOrNull<OrganisationId>("organisation")
+        );
 
     private PersonId External(Caller by, string externalId) =>
         new($"per-{Digest($"external\n{by.Organisation}\n{externalId}")[..32]}");

@@ -127,9 +127,10 @@ internal sealed record Schedule(
             return isSame ? Facts : ActivityRefusals.DateOfNothing;
         }
 
-        var (starts, notStarts) = change.Starts is { } start ? Oslo.InstantOf(start) : (null, null);
-        var (ends, notEnds) = change.Ends is { } end ? Oslo.InstantOf(end) : (null, null);
-        if ((notStarts ?? notEnds) is { } mistimed)
+        var (starts, startRefusal) = change.Starts is { } start ? Oslo.InstantOf(start) : (null, null);
+        var (ends, endRefusal) = change.Ends is { } end ? Oslo.InstantOf(end) : (null, null);
+        var mistimed = startRefusal ?? endRefusal;
+        if (mistimed is not null)
         {
             return mistimed;
         }
@@ -379,10 +380,10 @@ internal sealed record Schedule(
     /// </summary>
     private (ProgrammeDay? Day, Refusal? Refusal) Move(ProgrammeDay day, DayMove move, DateTimeOffset now)
     {
-        var (starts, notStarts) = move.Starts is { } start ? Oslo.InstantOf(start) : (null, null);
-        var (ends, notEnds) = move.Ends is { } end ? Oslo.InstantOf(end) : (null, null);
+        var (starts, startRefusal) = move.Starts is { } start ? Oslo.InstantOf(start) : (null, null);
+        var (ends, endRefusal) = move.Ends is { } end ? Oslo.InstantOf(end) : (null, null);
         var goesOn = starts == day.Starts && ends > now;
-        var refusal = (notStarts ?? notEnds) switch
+        var refusal = (startRefusal ?? endRefusal) switch
         {
             _ when !goesOn && WasAttended(day.Sessions[0].Starts, now) => ActivityRefusals.DayWasHeld,
             { } mistimed => mistimed,

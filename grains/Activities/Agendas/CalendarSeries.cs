@@ -6,12 +6,15 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.Agendas;
 
 /// <summary>
-/// Writes an offering's part of the agenda as calendars have it: as rules, and all that the agenda says differently. It decides no date. Pure.
+/// Converts an offering's dates in the agenda to recurrence rules, with the dates that are excluded, changed or added. Pure.
 /// </summary>
 internal static class CalendarSeries
 {
     /// <summary>How far ahead differences are written. Calendars read the file again long before.</summary>
     private const int DaysAhead = 730;
+
+    /// <summary>Earlier checks are ignored: date arithmetic would overflow near the default date.</summary>
+    private const int FirstPlausibleYear = 2001;
 
     /// <param name="activities">The activities of its centre, some of which may give seats to its dates.</param>
     public static OfferingCalendar Of(
@@ -35,24 +38,27 @@ internal static class CalendarSeries
             .Where(it => it.Day >= period.First)
             .DistinctBy(it => it.Starts)
             .ToDictionary(it => (it.Starts, it.Ends));
-        ImmutableArray<OfferingSeries> series =
-        [
-            .. view
-                .Facts.Times.Times.Select((_, number) => Series(view.Facts.Times, number, period, state, unwritten))
-                .OfType<OfferingSeries>(),
-        ];
+        var series = ImmutableArray.CreateBuilder<OfferingSeries>();
+        for (var number = 0; number < view.Facts.Times.Times.Length; number++)
+        {
+            if (TakeSeries(view.Facts.Times, number, period, state, unwritten) is { } taken)
+            {
+                series.Add(taken);
+            }
+        }
+
         return new(
             view,
             state,
-            series,
+            series.ToImmutable(),
             [.. unwritten.Values.OrderBy(it => it.Starts)],
             Modified(offering, standIns, today)
         );
     }
 
     /// <summary>
-    /// Without a first day, it begins in the week of its last change, so that its first date moves only when its sequence number grows.
-    /// It never begins later, because an activity can add a date before the offering's first day.
+    /// The days to write. For an offering without a first day they begin in the week of its last change, so that the start of a series moves only
+    /// when its sequence number grows. They never begin after that week, because an activity can add a date before the offering's first day.
     /// </summary>
     private static Period PeriodOf(OfferingView offering, DateOnly today)
     {
@@ -68,7 +74,7 @@ internal static class CalendarSeries
     }
 
     /// <summary>The rule of one time; null if it has no date. The occurrences that it gives are removed from <paramref name="unwritten"/>.</summary>
-    private static OfferingSeries? Series(
+    private static OfferingSeries? TakeSeries(
         WeeklyTimes times,
         int number,
         Period period,
@@ -102,7 +108,10 @@ internal static class CalendarSeries
         return new(number, time, dates[0].Starts, dates[0].Ends, until, without.ToImmutable(), differing.ToImmutable());
     }
 
-    /// <summary>The doubt begins at a midnight, and a check ends it. So a check counts from a second after the midnight of its day.</summary>
+    /// <summary>
+    /// When the calendar last changed. An unchecked offering becomes doubtful at midnight. A check has only a date, so it counts from 00:00:01,
+    /// which is later than a doubt that began on the same day.
+    /// </summary>
     private static DateTimeOffset Modified(
         PlacedOffering offering,
         IEnumerable<PlacedActivity> standIns,
@@ -111,7 +120,7 @@ internal static class CalendarSeries
     {
         var view = offering.View;
         DateTimeOffset trustChanged = default;
-        if (view.Facts.Checked is { Year: > 2000 } day)
+        if (view.Facts.Checked is { Year: >= FirstPlausibleYear } day)
         {
             trustChanged = offering.IsInDoubt(today)
                 ? Oslo.EndOf(day.AddDays(OfferingView.DaysUntilDoubt))

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Callers;
+using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
@@ -166,7 +167,7 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         {
             try
             {
-                WatchedChange change = new(new(row.Id), Offering: null, Before: null, After: null);
+                WatchedChange change = new(new OrganisationId(row.Id), Offering: null, Before: null, After: null);
                 var activities = isNew ? await rows.Activities(change, cancellation) : [];
                 if (!activities.IsEmpty)
                 {

@@ -60,7 +60,7 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
         var others = JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others"));
         var members = JournalJson.Read<ImmutableArray<CentreConsent>>(row.TextOrNull("members") ?? "[]");
         return new(
-            Activity: new(row.Text("activity")),
+            Activity: new ActivityId(row.Text("activity")),
             Title: profile.Title,
             Kind: profile.Kind,
             Series: profile.Series,

@@ -145,7 +145,8 @@ internal sealed partial record Offering
     /// <summary>Replaces the facts, given with hashes. A change does not count as a check.</summary>
     public Decision<OfferingEvent> Change(Caller by, OfferingFacts facts, DateTimeOffset now)
     {
-        if ((CheckEditable(by) ?? CheckNetworks(facts)) is { } refusal)
+        var refusal = CheckEditable(by) ?? CheckNetworks(facts);
+        if (refusal is not null)
         {
             return refusal;
         }

@@ -419,7 +419,7 @@ internal sealed partial class OfferingGrain(
         var offering = current.State;
         var texts = await store.ReadTexts(Journal.Stream, [.. OfferingTexts.In(offering.Facts!)], cancellation);
         return new(
-            new(IdText),
+            new OfferingId(IdText),
             current.Version,
             offering.Owner,
             offering.State,

@@ -110,7 +110,7 @@ internal sealed class OfferingQueries(
     private static (OfferingView View, ImmutableArray<OfferingCount> Counts) Row(IRow row) =>
         (
             new(
-                new(row.Text("id")),
+                new OfferingId(row.Text("id")),
                 row.Long("version"),
                 new(row.Text("owner")),
                 Enum.Parse<OfferingState>(row.Text("state")),

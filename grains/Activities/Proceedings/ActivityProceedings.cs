@@ -82,7 +82,8 @@ internal sealed record ActivityProceedings
     )
     {
         var (part, stored, refusal) = Part.Of(id, text, now);
-        if ((refusal ?? PartTextFields.All.Check(text)) is { } invalid)
+        var invalid = refusal ?? PartTextFields.All.Check(text);
+        if (invalid is not null)
         {
             return standing.NotArranging ?? invalid;
         }

@@ -95,7 +95,8 @@ internal sealed class ProceedingsGrain(
     {
         var standing = await LoadStanding(by, cancellation);
         var proceedings = Journal.Durable.State;
-        if ((standing.Refusal ?? proceedings.Seen(part, standing.Value!).Refusal) is { } refusal)
+        var refusal = standing.Refusal ?? proceedings.Seen(part, standing.Value!).Refusal;
+        if (refusal is not null)
         {
             return refusal;
         }

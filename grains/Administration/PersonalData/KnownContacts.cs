@@ -40,8 +40,8 @@ internal sealed class KnownContacts(IEnumerable<string> texts, IEnumerable<strin
     );
 
     /// <summary>True for contact details that need no review.</summary>
-    /// <param name="what">The canonical form of a passage.</param>
-    public bool Has(string what) => _known.Contains(what) || IsServiceNumber(what) || IsWorkAddress(what);
+    /// <param name="contact">The canonical form of a passage.</param>
+    public bool Has(string contact) => _known.Contains(contact) || IsServiceNumber(contact) || IsWorkAddress(contact);
 
     /// <summary>Only services have numbers that begin with 8.</summary>
     private static bool IsServiceNumber(string passage) =>

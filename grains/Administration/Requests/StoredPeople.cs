@@ -21,7 +21,7 @@ internal sealed record PersonEntry(
 /// <summary>Reads the tables that say who people are. What a caller may see is up to the grains of activities and persons.</summary>
 internal sealed class StoredPeople(IReadModel readModel) : ISingleton
 {
-    private const int Page = 1000;
+    private const int PageSize = 1000;
 
     private const string StaffAddresses = """
         (SELECT person, organisation, address, FALSE AS signs_in FROM attention WHERE address IS NOT NULL
@@ -30,7 +30,7 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
 
     /// <summary>The participants of an organisation's activities, or of all, whom the search fits.</summary>
     public async Task<List<PersonEntry>> Participants(
-        OrganisationId? of,
+        OrganisationId? onlyOrganisation,
         SearchedPerson search,
         CancellationToken cancellation
     )
@@ -43,7 +43,7 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
             where.Add(
                 $"(r.activity, r.registration) > ({where.Value(last.Activity)}, {where.Value(last.Registration)})"
             );
-            if (of is { } organisation)
+            if (onlyOrganisation is { } organisation)
             {
                 where.Add(
                     $"r.activity IN (SELECT activity FROM activity_label WHERE kind = 'any.party' AND value = {where.Value(organisation.Value)})"
@@ -56,7 +56,7 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
                     SELECT r.registration AS registration, r.activity AS activity, COALESCE(r.name, p.name) AS name, COALESCE(r.email, p.email) AS email,
                       r.phone AS phone, p.id AS person
                     FROM registrant r LEFT JOIN person p ON p.id = r.person
-                    WHERE {where} ORDER BY r.activity, r.registration LIMIT {where.Value((long)Page)}
+                    WHERE {where} ORDER BY r.activity, r.registration LIMIT {where.Value((long)PageSize)}
                     """
                 ),
                 row => new PersonEntry(
@@ -64,12 +64,15 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
                     row.TextOrNull("email"),
                     row.TextOrNull("phone"),
                     row.IdOrNull<PersonId>("person"),
-                    new(new(row.Text("activity")), new(row.Text("registration")))
+                    new RegistrationPlace(
+                        new ActivityId(row.Text("activity")),
+                        new RegistrationId(row.Text("registration"))
+                    )
                 ),
                 cancellation
             );
             found.AddRange(page.Where(it => search.Fits(it.Name, it.Email, it.Phone)));
-            if (page.Length < Page)
+            if (page.Length < PageSize)
             {
                 return found;
             }
@@ -80,25 +83,25 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
 
     /// <summary>The colleagues of an organisation, also former ones whom it registered, or everybody with an account.</summary>
     public async Task<IEnumerable<PersonEntry>> Colleagues(
-        OrganisationId? of,
+        OrganisationId? onlyOrganisation,
         SearchedPerson search,
         CancellationToken cancellation
     )
     {
         Conditions where = new();
         where.Add("p.name IS NOT NULL");
-        var own = of is { } organisation ? where.Value(organisation.Value) : null;
-        if (own is not null)
+        var organisationParameter = onlyOrganisation is { } organisation ? where.Value(organisation.Value) : null;
+        if (organisationParameter is not null)
         {
             where.Add(
                 $"""
-                (p.id IN (SELECT person FROM authority_row WHERE organisation = {own})
-                  OR EXISTS (SELECT 1 FROM journal j WHERE j.stream = 'person/p:' || p.id AND j.version = 1 AND j.organisation = {own}))
+                (p.id IN (SELECT person FROM authority_row WHERE organisation = {organisationParameter})
+                  OR EXISTS (SELECT 1 FROM journal j WHERE j.stream = 'person/p:' || p.id AND j.version = 1 AND j.organisation = {organisationParameter}))
                 """
             );
         }
 
-        var onlyOwnAddress = own is null ? "" : $" AND a.organisation = {own}";
+        var onlyOwnAddress = organisationParameter is null ? "" : $" AND a.organisation = {organisationParameter}";
         var people = await readModel.Query(
             where.Of(
                 $"""
@@ -124,7 +127,7 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
     /// <summary>The addresses for notifications and for signing in, of one organisation or of all.</summary>
     public Task<ImmutableArray<NotificationAddress>> Addresses(
         PersonId person,
-        OrganisationId? of,
+        OrganisationId? onlyOrganisation,
         CancellationToken cancellation
     ) =>
         readModel.Query(
@@ -133,7 +136,7 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
                 SELECT organisation, address, signs_in FROM {StaffAddresses} a
                 WHERE person = @p0 AND organisation = COALESCE(@p1, organisation) ORDER BY organisation, signs_in, address
                 """,
-                [person.Value, of?.Value]
+                [person.Value, onlyOrganisation?.Value]
             ),
             row => new NotificationAddress(new(row.Text("organisation")), row.Text("address"))
             {
@@ -145,19 +148,19 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
     /// <summary>What a person typed at the desk and has not saved, at one organisation or at all.</summary>
     public Task<ImmutableArray<UnsavedText>> UnsavedTexts(
         PersonId person,
-        OrganisationId? of,
+        OrganisationId? onlyOrganisation,
         CancellationToken cancellation
-    ) => UnsavedTextGrain.Of(readModel, person, of, cancellation);
+    ) => UnsavedTextGrain.Of(readModel, person, onlyOrganisation, cancellation);
 
     /// <summary>The keys and sessions of a person, of one organisation or of all.</summary>
     public async Task<ImmutableArray<KeyView>> Keys(
         PersonId person,
-        OrganisationId? of,
+        OrganisationId? onlyOrganisation,
         CancellationToken cancellation
     ) =>
         [
             .. (await KeyQueries.Of(readModel, person, cancellation)).Where(it =>
-                of is null || it.Request.Organisation == of
+                onlyOrganisation is null || it.Request.Organisation == onlyOrganisation
             ),
         ];
 
@@ -184,16 +187,13 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
     }
 
     /// <summary>True if the person is the organisation's only leader.</summary>
-    public async Task<bool> IsLastLeader(
-        PersonId person,
-        OrganisationId organisation,
-        CancellationToken cancellation
-    ) =>
-        await readModel.Query(
+    public async Task<bool> IsLastLeader(PersonId person, OrganisationId organisation, CancellationToken cancellation)
+    {
+        var leaders = await readModel.Query(
             $"SELECT person FROM authority_row WHERE organisation = {organisation.Value} AND role = {RoleName.Of(Role.Leader)} LIMIT 2",
             row => row.Text("person"),
             cancellation
-        )
-            is [var only]
-        && only == person.Value;
+        );
+        return leaders is [var only] && only == person.Value;
+    }
 }

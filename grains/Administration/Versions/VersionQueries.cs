@@ -57,7 +57,8 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
     )
     {
         var standing = await GrainFactory.Activity(activity).Standing(by, cancellation);
-        if ((standing.Refusal ?? standing.Value!.NotArranging) is { } refusal)
+        var refusal = standing.Refusal ?? standing.Value!.NotArranging;
+        if (refusal is not null)
         {
             return refusal;
         }

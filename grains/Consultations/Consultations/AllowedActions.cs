@@ -93,7 +93,8 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
     private bool CanBegin(bool coordinates)
     {
         var opening = text.Open(by, now, ConsultationContext.None with { Coordinates = coordinates });
-        return (opening.Refusal ?? Response.CannotBegin(by, text.With(opening.Events), coordinates, now)) is null;
+        var refusal = opening.Refusal ?? Response.CannotBegin(by, text.With(opening.Events), coordinates, now);
+        return refusal is null;
     }
 
     private bool CanChangePlan()

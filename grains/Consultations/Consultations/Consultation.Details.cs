@@ -26,18 +26,20 @@ internal sealed partial record Consultation
             return ConsultationRefusals.Exists;
         }
 
-        if ((ForOwner(by, request.Owner) ?? context.CheckCentres()) is { } refusal)
+        var refusal = ForOwner(by, request.Owner) ?? context.CheckCentres();
+        if (refusal is not null)
         {
             return refusal;
         }
 
-        if (ConsultationDetails.CheckMoments(request.Deadline, request.HeldAt, request.NotesDue) is { } notATime)
+        if (ConsultationDetails.CheckMoments(request.Deadline, request.HeldAt, request.NotesDue) is { } timeRefusal)
         {
-            return notATime;
+            return timeRefusal;
         }
 
         var details = DetailsOf(request);
-        if ((Check(details) ?? CheckTime(by, details.ReadyBy, now) ?? context.CheckNetwork()) is { } invalid)
+        var invalid = Check(details) ?? CheckTime(by, details.ReadyBy, now) ?? context.CheckNetwork();
+        if (invalid is not null)
         {
             return invalid;
         }
@@ -78,14 +80,14 @@ internal sealed partial record Consultation
         bool coordinates
     )
     {
-        if (ForManager(by, coordinates) is { } notAllowed)
+        if (ForManager(by, coordinates) is { } accessRefusal)
         {
-            return notAllowed;
+            return accessRefusal;
         }
 
-        if (ConsultationDetails.CheckMoments(change.Deadline, change.HeldAt, change.NotesDue) is { } notATime)
+        if (ConsultationDetails.CheckMoments(change.Deadline, change.HeldAt, change.NotesDue) is { } timeRefusal)
         {
-            return notATime;
+            return timeRefusal;
         }
 
         var wanted = DetailsAfter(change, now);

@@ -17,7 +17,8 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if ((CannotReadResponse(command.By) ?? CheckSectionExists(section)) is { } refusal)
+        var refusal = CannotReadResponse(command.By) ?? CheckSectionExists(section);
+        if (refusal is not null)
         {
             return refusal;
         }
@@ -214,10 +215,11 @@ internal sealed partial class ConsultationGrain
         int after,
         int limit,
         CancellationToken cancellation
-    ) =>
-        (CannotReadResponse(by) ?? CheckSectionExists(section)) is { } refusal
-            ? refusal
-            : await discussion.Comments(Id, section, after, limit, cancellation);
+    )
+    {
+        var refusal = CannotReadResponse(by) ?? CheckSectionExists(section);
+        return refusal is not null ? refusal : await discussion.Comments(Id, section, after, limit, cancellation);
+    }
 
     public async Task<Outcome<CommentView>> ResolveThread(Command command, int comment, CancellationToken cancellation)
     {
@@ -288,18 +290,18 @@ internal sealed partial class ConsultationGrain
 
     private Task<Outcome<AmendmentShown>> AmendmentViewOf(
         Outcome<Versioned<Consultation>> outcome,
-        Func<Consultation, int> which,
+        Func<Consultation, int> selectId,
         CancellationToken cancellation
-    ) => outcome.Then(async it => (await discussion.Show(Id, it.State.Response, which(it.State), cancellation))!);
+    ) => outcome.Then(async it => (await discussion.Show(Id, it.State.Response, selectId(it.State), cancellation))!);
 
     private Task<Outcome<CommentView>> CommentViewOf(
         Outcome<Versioned<Consultation>> outcome,
-        Func<Consultation, int> which,
+        Func<Consultation, int> selectId,
         CancellationToken cancellation
     ) =>
         outcome.Then(async current =>
         {
-            var id = which(current.State);
+            var id = selectId(current.State);
             var section = await discussion.SectionOf(Id, id, cancellation);
             return (await discussion.Comments(Id, section!.Value, id - 1, 1, cancellation)).Single();
         });

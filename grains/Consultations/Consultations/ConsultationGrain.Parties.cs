@@ -50,7 +50,8 @@ internal sealed partial class ConsultationGrain
     public async Task<ImmutableArray<OrganisationId>> RemovableParties(Caller by, CancellationToken cancellation)
     {
         var response = Journal.Durable.State.Response;
-        if ((CannotReadResponse(by) ?? response.CannotChangeParties(by)) is not null)
+        var refusal = CannotReadResponse(by) ?? response.CannotChangeParties(by);
+        if (refusal is not null)
         {
             return [];
         }

@@ -21,7 +21,8 @@ internal sealed partial class ConsultationGrain
     )
     {
         var response = Journal.Durable.State.Response;
-        if ((CannotReadResponse(command.By) ?? response.CannotRedact(command.By)) is { } refusal)
+        var refusal = CannotReadResponse(command.By) ?? response.CannotRedact(command.By);
+        if (refusal is not null)
         {
             return refusal; // before the whole history is read
         }

@@ -19,7 +19,8 @@ internal sealed partial class ConsultationGrain
     )
     {
         var (section, stored, invalid) = await PrepareSection(number, text, command.By, cancellation);
-        if ((invalid ?? CannotReadResponse(command.By)) is { } refusal)
+        var refusal = invalid ?? CannotReadResponse(command.By);
+        if (refusal is not null)
         {
             return refusal;
         }
@@ -71,7 +72,8 @@ internal sealed partial class ConsultationGrain
 
     public async Task<Outcome<SectionView>> Section(Caller by, int number, CancellationToken cancellation)
     {
-        if ((CannotReadResponse(by) ?? CheckSectionExists(number)) is { } refusal)
+        var refusal = CannotReadResponse(by) ?? CheckSectionExists(number);
+        if (refusal is not null)
         {
             return refusal;
         }
@@ -87,7 +89,8 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if ((CannotReadResponse(by) ?? CheckSectionExists(number)) is { } refusal)
+        var refusal = CannotReadResponse(by) ?? CheckSectionExists(number);
+        if (refusal is not null)
         {
             return refusal;
         }
@@ -103,7 +106,8 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if ((CannotReadResponse(by) ?? CheckSectionExists(number)) is { } refusal)
+        var refusal = CannotReadResponse(by) ?? CheckSectionExists(number);
+        if (refusal is not null)
         {
             return refusal;
         }
@@ -120,7 +124,8 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if ((CannotReadResponse(by) ?? CheckSectionExists(number)) is { } refusal)
+        var refusal = CannotReadResponse(by) ?? CheckSectionExists(number);
+        if (refusal is not null)
         {
             return refusal;
         }

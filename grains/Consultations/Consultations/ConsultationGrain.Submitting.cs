@@ -48,11 +48,12 @@ internal sealed partial class ConsultationGrain
     {
         var coordinates = await Coordinates(by, cancellation);
         var state = Journal.Durable.State;
-        var notAllowed = state.Response.IsBegun
+        var accessRefusal = state.Response.IsBegun
             ? CannotReadResponse(by)
             : CannotRead(by) ?? state.ForOwner(by, coordinates);
         var (section, stored, invalid) = ResponseTexts.Section(number, text);
-        if ((notAllowed ?? invalid) is { } refusal)
+        var refusal = accessRefusal ?? invalid;
+        if (refusal is not null)
         {
             return refusal;
         }
@@ -68,9 +69,10 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var notAllowed = CannotReadResponse(by) ?? JointResponse.CannotPreviewStatement(by, party);
+        var accessRefusal = CannotReadResponse(by) ?? JointResponse.CannotPreviewStatement(by, party);
         var (words, _, invalid) = ResponseTexts.Words(statement);
-        if ((notAllowed ?? invalid) is { } refusal)
+        var refusal = accessRefusal ?? invalid;
+        if (refusal is not null)
         {
             return refusal;
         }
@@ -320,11 +322,11 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if (number is { } which)
+        if (number is { } sectionNumber)
         {
-            var section = response.Sections[which - 1];
+            var section = response.Sections[sectionNumber - 1];
             return findings
-                .Of(Id, which, section.Title, await texts.Body(section.Stored, cancellation))
+                .Of(Id, sectionNumber, section.Title, await texts.Body(section.Stored, cancellation))
                 .ToDictionary(ResponseFindings.IdOf, it => ResponseFindings.PartOf(it, section.Title));
         }
 

@@ -125,8 +125,9 @@ internal sealed partial class ConsultationGrain(
             written.Add(await PrepareSection(i + 1, section, command.By, cancellation));
         }
 
-        var notAllowed = CannotRead(command.By) ?? Journal.Durable.State.ForOwner(command.By, coordinates);
-        if ((written.FirstOrDefault(it => it.Refusal is not null).Refusal ?? notAllowed) is { } refusal)
+        var accessRefusal = CannotRead(command.By) ?? Journal.Durable.State.ForOwner(command.By, coordinates);
+        var refusal = written.FirstOrDefault(it => it.Refusal is not null).Refusal ?? accessRefusal;
+        if (refusal is not null)
         {
             return refusal;
         }

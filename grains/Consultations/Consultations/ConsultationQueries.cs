@@ -148,7 +148,7 @@ internal sealed class ConsultationQueries(
         var deadline = row.Time("deadline");
         var rule = JournalJson.Read<PlanRule>(row.Text("rule"));
         return new(
-            Id: new(row.Text("id")),
+            Id: new ConsultationId(row.Text("id")),
             Revision: (int)row.Long("revision"),
             Version: 0,
             State: row.Value<ConsultationState>("state"),

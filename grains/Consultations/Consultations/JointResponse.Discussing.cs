@@ -143,7 +143,8 @@ internal sealed partial record JointResponse
     /// </summary>
     public Refusal? CannotDecide(WorkContext work, int id)
     {
-        if ((ForStaff(work.By) ?? work.NotOpen) is { } refusal)
+        var refusal = ForStaff(work.By) ?? work.NotOpen;
+        if (refusal is not null)
         {
             return refusal;
         }

@@ -39,7 +39,8 @@ internal sealed partial record JointResponse
             return refusal;
         }
 
-        if ((CheckWords(given, text) ?? CheckRead(given)) is { } invalid)
+        var invalid = CheckWords(given, text) ?? CheckRead(given);
+        if (invalid is not null)
         {
             return invalid;
         }

@@ -146,7 +146,8 @@ internal sealed partial record JointResponse
         SubmissionChange stored
     )
     {
-        if ((CannotChangeSubmission(by) ?? Check(change)) is { } refusal)
+        var refusal = CannotChangeSubmission(by) ?? Check(change);
+        if (refusal is not null)
         {
             return refusal;
         }

@@ -125,7 +125,8 @@ internal sealed partial record JointResponse
         }
 
         ImmutableArray<OrganisationId> centres = [.. request.Centres.Prepend(request.Lead).Distinct()];
-        if ((context.CheckCentres() ?? Check(request, centres) ?? Check(sections, centres)) is { } invalid)
+        var invalid = context.CheckCentres() ?? Check(request, centres) ?? Check(sections, centres);
+        if (invalid is not null)
         {
             return invalid;
         }
@@ -171,7 +172,8 @@ internal sealed partial record JointResponse
         }
 
         var conflict = current is null ? CheckNewSection(next.Number, basedOn) : CheckVersion(current, basedOn);
-        if ((Check(next, Centres) ?? conflict) is { } invalid)
+        var invalid = Check(next, Centres) ?? conflict;
+        if (invalid is not null)
         {
             return invalid;
         }

@@ -93,7 +93,7 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
 
     private static ReadPart Description(ConsultationProfile profile) =>
         new(
-            new(TextPartKind.Description),
+            new TextPart(TextPartKind.Description),
             [
                 profile.Title,
                 profile.Issuer,

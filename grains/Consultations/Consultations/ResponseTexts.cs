@@ -19,7 +19,8 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
         QuotedPart? source = null
     )
     {
-        if ((written.Text ?? source?.Text) is not { } words)
+        var words = written.Text ?? source?.Text;
+        if (words is null)
         {
             return (null, null, ConsultationRefusals.NoText);
         }

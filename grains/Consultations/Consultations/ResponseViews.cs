@@ -10,6 +10,9 @@ namespace NetworkBackend.Consultations;
 /// <summary>The views of a consultation and its response, depending on the caller's permissions.</summary>
 internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : IScoped
 {
+    /// <summary>Shown instead of the version to callers whom the response does not concern.</summary>
+    private const int HiddenVersion = 0;
+
     public ConsultationView View(
         ConsultationId id,
         Versioned<Consultation> current,
@@ -21,7 +24,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
         return new(
             Id: id,
             Revision: consultation.Revision,
-            Version: consultation.Response.Concerns(by) ? current.Version : 0,
+            Version: consultation.Response.Concerns(by) ? current.Version : HiddenVersion,
             State: consultation.State,
             Owner: consultation.Owner,
             Profile: consultation.Profile,
@@ -191,13 +194,13 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
 
     /// <summary>An op-ed prints reservations, but no reasons for excepting a section. Erased statements are left out.</summary>
     private async Task<Dictionary<OrganisationId, string>> PrintedStatements(
-        Consultation text,
+        Consultation consultation,
         CancellationToken cancellation
     )
     {
-        var printed = text
+        var printed = consultation
             .Response.Named.Where(it => it.TextHash is not null)
-            .Where(it => it.IsReservation || !text.IsOpEd)
+            .Where(it => it.IsReservation || !consultation.IsOpEd)
             .ToDictionary(it => it.Centre, it => it.TextHash!);
         var bodies = await texts.Bodies([.. printed.Values.Distinct()], cancellation);
         return printed.Where(it => bodies[it.Value].Length > 0).ToDictionary(it => it.Key, it => bodies[it.Value]);

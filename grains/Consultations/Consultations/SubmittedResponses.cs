@@ -61,7 +61,7 @@ internal sealed class SubmittedResponses(IReadModel readModel, Selector selector
     {
         var profile = JournalJson.Read<ConsultationProfile>(row.Text("profile"));
         return new(
-            new(row.Text("id")),
+            new ConsultationId(row.Text("id")),
             profile.Title,
             profile.Issuer,
             row.Time("at"),

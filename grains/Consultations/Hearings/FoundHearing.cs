@@ -227,7 +227,7 @@ internal static partial class HearingReader
         }
 
         return new(
-            new($"{Stortinget}{Uri.EscapeDataString(id)}"),
+            new Uri($"{Stortinget}{Uri.EscapeDataString(id)}"),
             title,
             committee is null ? "Stortinget" : $"Stortinget, {committee}",
             cases.Select(it => Text(it, "sak_henvisning")).FirstOrDefault(it => it is not null),

@@ -169,7 +169,7 @@ internal sealed class DeliveryLog(
     /// <summary>Records a test delivery and its result. If it succeeded, everything that waits is due at once.</summary>
     public async Task<DeliveryView> Tested(
         WebhookId webhook,
-        WebhookNotification what,
+        WebhookNotification notification,
         CallResult result,
         CancellationToken cancellation
     )
@@ -179,17 +179,17 @@ internal sealed class DeliveryLog(
         var log = Statement.Of(
             $"""
             INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, attempted, status, error, took)
-            VALUES ({webhook.Value}, {what.Id}, 0, {what.Type}, {what.Resource}, {what.ResourceId}, {what.Revision}, {what.At}, {what.IsDeleted}, {state.ToString()}, {now}, 1, {now},
+            VALUES ({webhook.Value}, {notification.Id}, 0, {notification.Type}, {notification.Resource}, {notification.ResourceId}, {notification.Revision}, {notification.At}, {notification.IsDeleted}, {state.ToString()}, {now}, 1, {now},
               {(long?)result.Status}, {result.Error}, {(long)result.Took.TotalMilliseconds})
             """
         );
         await Write(cancellation, result.IsTaken ? [log, .. Awake(webhook, now)] : [log]);
         return new(
-            Id: what.Id,
+            Id: notification.Id,
             Seq: 0,
-            Type: what.Type,
-            Resource: what.Resource,
-            ResourceId: what.ResourceId,
+            Type: notification.Type,
+            Resource: notification.Resource,
+            ResourceId: notification.ResourceId,
             State: state,
             Created: now,
             Attempts: 1,

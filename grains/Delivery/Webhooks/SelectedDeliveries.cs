@@ -179,6 +179,6 @@ internal sealed class SelectedDeliveries(
     private sealed record SelectingWebhook(WebhookId Id, long Since, Webhook State)
     {
         public static SelectingWebhook Of(IRow row) =>
-            new(new(row.Text("id")), row.Long("since"), JournalJson.Read<Webhook>(row.Text("data")));
+            new(new WebhookId(row.Text("id")), row.Long("since"), JournalJson.Read<Webhook>(row.Text("data")));
     }
 }

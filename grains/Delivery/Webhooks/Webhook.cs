@@ -89,9 +89,9 @@ internal sealed record Webhook
 
     public Decision<WebhookEvent> Change(Caller by, WebhookChange change)
     {
-        if (ForEditors(by) is { } no)
+        if (ForEditors(by) is { } accessRefusal)
         {
-            return no;
+            return accessRefusal;
         }
 
         WebhookSettings requested = new(

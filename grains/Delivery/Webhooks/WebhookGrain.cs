@@ -322,14 +322,14 @@ internal sealed partial class WebhookGrain(
         return !result.IsAway;
     }
 
-    private async Task<CallResult> Call(WebhookNotification what, bool isDoubtful)
+    private async Task<CallResult> Call(WebhookNotification notification, bool isDoubtful)
     {
         var state = Journal.Durable.State;
         var result = await calls.Post(
             Id,
             state.Settings!.Address,
-            what.Id,
-            WebhookMessage.Body(state.Source, what),
+            notification.Id,
+            WebhookMessage.Body(state.Source, notification),
             [.. state.SecretsOf(clock.GetUtcNow()).Select(it => secrets.Of(Id, it))],
             isDoubtful,
             CancellationToken.None

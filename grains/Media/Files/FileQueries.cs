@@ -145,8 +145,8 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
     public Task Write(FileParts to, int number, ImmutableArray<byte> content, CancellationToken cancellation) =>
         store.Write([FileTables.StorePart(to, number, content.AsSpan())], clock.Now(), cancellation);
 
-    public Task<ImmutableArray<byte>> Written(FileParts of, int number, CancellationToken cancellation) =>
-        FileTables.ReadPart(large, of, number, cancellation);
+    public Task<ImmutableArray<byte>> Written(FileParts parts, int number, CancellationToken cancellation) =>
+        FileTables.ReadPart(large, parts, number, cancellation);
 
     public async Task<Outcome<FileView>> StoreOnce(Caller by, FileDraft draft, CancellationToken cancellation)
     {

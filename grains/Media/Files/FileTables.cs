@@ -52,7 +52,7 @@ internal static class FileTables
 
     public static AttachedFile Of(IRow row) =>
         new(
-            new(row.Text("id")),
+            new FileId(row.Text("id")),
             new(row.Text("address")),
             (int)row.Long("number"),
             row.Text("name"),
@@ -116,17 +116,17 @@ internal static class FileTables
             )
         );
 
-    /// <param name="which">Selects the ids.</param>
-    private static ImmutableArray<Statement> Erase(Statement which) =>
+    /// <param name="selection">Selects the ids.</param>
+    private static ImmutableArray<Statement> Erase(Statement selection) =>
         [
-            which with
+            selection with
             {
-                Sql = $"DELETE FROM file_part WHERE upload IN (SELECT upload FROM file WHERE id IN ({which.Sql}))",
+                Sql = $"DELETE FROM file_part WHERE upload IN (SELECT upload FROM file WHERE id IN ({selection.Sql}))",
                 Erases = true,
             },
-            which with
+            selection with
             {
-                Sql = $"DELETE FROM file WHERE id IN ({which.Sql})",
+                Sql = $"DELETE FROM file WHERE id IN ({selection.Sql})",
                 Erases = true,
             },
         ];

@@ -8,8 +8,11 @@ namespace NetworkBackend.Pictures;
 internal static class Logos
 {
     /// <summary>The logo to store: null keeps the stored one, and an empty id removes it.</summary>
-    public static PictureId? After(PictureId? sent, PictureId? stored) =>
-        (sent ?? stored) is { Value.Length: > 0 } logo ? logo : null;
+    public static PictureId? After(PictureId? sent, PictureId? stored)
+    {
+        var chosen = sent ?? stored;
+        return chosen is { Value.Length: > 0 } logo ? logo : null;
+    }
 
     /// <summary>True if a new logo is unknown or belongs to others. A logo is public, so the caller must be allowed to publish it.</summary>
     public static async Task<bool> IsForeignLogo(

@@ -110,7 +110,7 @@ internal static class StoredPictures
         }
 
         return new(
-            new(id),
+            new PictureId(id),
             new(row.Text("picture_alt"), (int)row.Long("picture_x"), (int)row.Long("picture_y")),
             [.. Numbers(row.Text("picture_widths"))],
             (int)row.Long("picture_height")

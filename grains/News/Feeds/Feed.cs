@@ -61,9 +61,9 @@ internal sealed record Feed
     /// <summary>Pins an entry. The database checks once more at the commit that the entry is still in the feed.</summary>
     public Decision<FeedEvent> Pin(PinContext who, UpdateId update, KnownEntry? known, Moment until, DateTimeOffset now)
     {
-        var (end, notATime) = Oslo.InstantOf(until);
+        var (end, timeRefusal) = Oslo.InstantOf(until);
         var before = Pins.FirstOrDefault(it => it.Update == update);
-        return (who.Refusal ?? notATime, before) switch
+        return (who.Refusal ?? timeRefusal, before) switch
         {
             ({ } refusal, _) => refusal,
             _ when who.IsClosed => MembershipRefusals.Closed,

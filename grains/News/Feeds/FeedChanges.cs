@@ -31,8 +31,8 @@ internal static class FeedChanges
     )
     {
         var was = before.Feeds;
-        var now = after.Feeds;
-        if (was.SetEquals(now) && LooksTheSame(before, after))
+        var currentFeeds = after.Feeds;
+        if (was.SetEquals(currentFeeds) && LooksTheSame(before, after))
         {
             return [];
         }
@@ -44,8 +44,9 @@ internal static class FeedChanges
 
         return
         [
-            .. now.Select(feed => (feed, Shown(feed)))
-                .Concat(was.Except(now).Select(feed => (feed, (FeedEvent)new EntryLeft(id, version))))
+            .. currentFeeds
+                .Select(feed => (feed, Shown(feed)))
+                .Concat(was.Except(currentFeeds).Select(feed => (feed, (FeedEvent)new EntryLeft(id, version))))
                 .OrderBy(it => it.feed.Value, StringComparer.Ordinal),
         ];
     }

@@ -361,19 +361,19 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     /// <summary>The version of a feed at a time, by binary search in its event log.</summary>
     private async Task<long> VersionAt(FeedId feed, DateTimeOffset at, CancellationToken cancellation)
     {
-        var then = 0L;
+        var earlier = 0L;
         var later = (await Version(feed, cancellation)).Version + 1;
-        for (var next = 1L; later - then > 1; next = (then + later) / 2) // starts at the first version, because most updates are older than the feed
+        for (var next = 1L; later - earlier > 1; next = (earlier + later) / 2) // starts at the first version, because most updates are older than the feed
         {
             var recorded = await readModel.Query(
                 $"SELECT at FROM journal WHERE stream = {Stream(feed)} AND version = {next}",
                 row => row.Time("at"),
                 cancellation
             );
-            (then, later) = recorded is [var time] && time <= at ? (next, later) : (then, next);
+            (earlier, later) = recorded is [var time] && time <= at ? (next, later) : (earlier, next);
         }
 
-        return then;
+        return earlier;
     }
 
     private async Task<ImmutableArray<EntryRow>> Read(Statement wanted, bool withBodies, CancellationToken cancellation)

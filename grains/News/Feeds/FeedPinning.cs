@@ -75,7 +75,8 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
             var known = update is { } one ? await entries.Known(feed, one, cancellation) : null;
             var now = clock.Now();
             var decision = decide(state, known, now);
-            if ((decision.Refusal ?? CommonRefusals.IfStale(command, version)) is { } refusal)
+            var refusal = decision.Refusal ?? CommonRefusals.IfStale(command, version);
+            if (refusal is not null)
             {
                 return await store.FindCommand(command.Id, cancellation) is { } before
                     ? Repeated(feed, command, before)

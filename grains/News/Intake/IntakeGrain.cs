@@ -198,14 +198,14 @@ internal sealed partial class IntakeGrain(
     }
 
     private Task<Outcome<Versioned<CentreIntake>>> Record(
-        string what,
+        string operation,
         Func<CentreIntake, Decision<IntakeEvent>> decide,
         CancellationToken cancellation
-    ) => journal.Record(Command(what, Caller.System), decide, AppendExtras.Silent, cancellation);
+    ) => journal.Record(Command(operation, Caller.System), decide, AppendExtras.Silent, cancellation);
 
     /// <summary>A command with a new id each time, because the state decides what it does. The same text can appear, disappear and appear again.</summary>
-    private Command Command(string what, Caller by) =>
-        new(by, $"{PostCopies.IntakeCommands}{Centre}:{what}:{Guid.CreateVersion7()}", "");
+    private Command Command(string operation, Caller by) =>
+        new(by, $"{PostCopies.IntakeCommands}{Centre}:{operation}:{Guid.CreateVersion7()}", "");
 
     /// <summary>Derives the update's id from the key, so that a repetition after a crash does not create a second update.</summary>
     private UpdateId DeriveId(string key)

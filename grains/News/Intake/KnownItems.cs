@@ -253,7 +253,7 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
 
     private static KnownItem Read(IRow row) =>
         new(
-            new(row.Text("id")),
+            new UpdateId(row.Text("id")),
             row.TextOrNull("imported_from") is { } source ? new(source) : null,
             row.Value<UpdateState>("state"),
             row.Time("dated"),

@@ -34,8 +34,11 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<EditablePage, PageEvent> applied) =>
-        (applied.After.Centre ?? applied.Before.Centre) is { } centre ? [centre] : [];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<EditablePage, PageEvent> applied)
+    {
+        var owner = applied.After.Centre ?? applied.Before.Centre;
+        return owner is { } centre ? [centre] : [];
+    }
 
     public ImmutableArray<Statement> Rows(AppliedEvent<EditablePage, PageEvent> applied) =>
         [

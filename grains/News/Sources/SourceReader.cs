@@ -40,7 +40,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     {
         var known = Known(settings, before);
         var result = await fetcher.Fetch(
-            new(new(settings.Address), known.ETag, known.LastModified, Accept),
+            new(new Uri(settings.Address), known.ETag, known.LastModified, Accept),
             cancellation
         );
         diagnostics.Called(
@@ -72,7 +72,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
                 Offer = known.Push?.Offer,
             },
             FetchResult.Gone => new(
-                new(SourceRefusals.GoneCode, 0, IsGone: true, MovedTo: null, SilentSince: null),
+                new SourceAttempt(SourceRefusals.GoneCode, 0, IsGone: true, MovedTo: null, SilentSince: null),
                 before with
                 {
                     Attempted = now,
@@ -229,7 +229,11 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         };
         var silentSince =
             times.Length > 0 && UsualInterval.IsSilent(times[0], usual, now) ? times[0] : (DateTimeOffset?)null;
-        return new(new(Failure: null, 0, IsGone: false, result.MovedTo?.AbsoluteUri, silentSince), record, []);
+        return new(
+            new SourceAttempt(Failure: null, 0, IsGone: false, result.MovedTo?.AbsoluteUri, silentSince),
+            record,
+            []
+        );
     }
 
     private static SourceReading Failed(
@@ -243,7 +247,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     {
         var failures = before.Failures + 1;
         return new(
-            new(code, failures, IsGone: false, MovedTo: null, SilentSince: null),
+            new SourceAttempt(code, failures, IsGone: false, MovedTo: null, SilentSince: null),
             before with
             {
                 Attempted = now,

@@ -21,13 +21,13 @@ internal readonly record struct PostPart(string Kind, string Value)
     public const string File = "file";
     public const string Picture = "picture";
 
-    public static HashSet<PostPart> AllOf(ContentHashes said) =>
+    public static HashSet<PostPart> AllOf(ContentHashes contentHashes) =>
         [
-            .. said.Topics.Select(it => new PostPart(Topic, it)),
-            .. said.Tags.Select(it => new PostPart(Tag, it)),
-            .. said.Networks.Select(it => new PostPart(Network, it.Value)),
-            .. said.AllFiles.Select(it => new PostPart(File, it.Value)),
-            .. said.PictureIds().Select(it => new PostPart(Picture, it.Value)),
+            .. contentHashes.Topics.Select(it => new PostPart(Topic, it)),
+            .. contentHashes.Tags.Select(it => new PostPart(Tag, it)),
+            .. contentHashes.Networks.Select(it => new PostPart(Network, it.Value)),
+            .. contentHashes.AllFiles.Select(it => new PostPart(File, it.Value)),
+            .. contentHashes.PictureIds().Select(it => new PostPart(Picture, it.Value)),
         ];
 }
 
@@ -107,11 +107,11 @@ internal sealed record PostHistory
     }
 
     /// <summary>True if something has happened since that could change what a writer may do.</summary>
-    public bool IsBehind(Update now) =>
-        now.Writings != Update.Writings
-        || now.State != Update.State
-        || now.Redactions.Length != Update.Redactions.Length
-        || now.IsLocked != Update.IsLocked;
+    public bool IsBehind(Update current) =>
+        current.Writings != Update.Writings
+        || current.State != Update.State
+        || current.Redactions.Length != Update.Redactions.Length
+        || current.IsLocked != Update.IsLocked;
 
     /// <summary>The lead picture goes with the text, so the new writer replaces or removes it.</summary>
     public PostHistory With(WriterChanged change)
@@ -143,22 +143,22 @@ internal sealed record PostHistory
             _ => this,
         };
 
-    private PostHistory Written(ContentHashes said, PostWriter by)
+    private PostHistory Written(ContentHashes contentHashes, PostWriter by)
     {
         var before = PostPart.AllOf(Update.Said);
-        var after = PostPart.AllOf(said);
+        var after = PostPart.AllOf(contentHashes);
         var added = after.Except(before).Select(it => KeyValuePair.Create(it, by));
         var written = this with { AddedBy = AddedBy.SetItems(added) };
         return by switch
         {
             PostWriter.Staff => written with
             {
-                IsEdited = IsEdited || !said.DiffersOnlyInLabels(Update.Said),
+                IsEdited = IsEdited || !contentHashes.DiffersOnlyInLabels(Update.Said),
                 RemovedByStaff = RemovedByStaff.Union(before).Except(after),
             },
             PostWriter.Export => written with
             {
-                ExportedPictures = ExportedPictures.Union(said.PictureIds().Except(Update.Said.PictureIds())),
+                ExportedPictures = ExportedPictures.Union(contentHashes.PictureIds().Except(Update.Said.PictureIds())),
             },
             _ => written,
         };

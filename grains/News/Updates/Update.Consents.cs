@@ -176,7 +176,8 @@ internal sealed partial record Update
 
     public Decision<UpdateEvent> Read(UpdateViewer viewer, OrganisationId centre)
     {
-        if ((Hidden(viewer) ?? CheckEditorOf(viewer, centre)) is { } refusal)
+        var refusal = Hidden(viewer) ?? CheckEditorOf(viewer, centre);
+        if (refusal is not null)
         {
             return refusal;
         }

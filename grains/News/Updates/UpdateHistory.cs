@@ -20,9 +20,14 @@ internal sealed class UpdateHistory(
     private const int MostChanges = 50;
 
     /// <summary>The update as a caller may see it.</summary>
-    public async Task<UpdateView> View(UpdateId id, Versioned<Update> of, Caller by, CancellationToken cancellation)
+    public async Task<UpdateView> View(
+        UpdateId id,
+        Versioned<Update> versioned,
+        Caller by,
+        CancellationToken cancellation
+    )
     {
-        var view = await UpdateViews.Of(id, of, by, journal.Stream, ReadableTexts(), cancellation);
+        var view = await UpdateViews.Of(id, versioned, by, journal.Stream, ReadableTexts(), cancellation);
         return await sources.AddTo(view, cancellation);
     }
 
@@ -160,7 +165,7 @@ internal sealed class UpdateHistory(
 
         attached.RemoveWhere(it => it == current.Attached || journal.Durable.State.IsRedacted(it));
         files.ExceptWith(current.AllFiles.Concat(journal.Durable.State.Redactions.SelectMany(it => it.Files ?? [])));
-        return new(new([.. attached], [.. files], reasonHash), writings);
+        return new(new ReplacedAttachments([.. attached], [.. files], reasonHash), writings);
     }
 
     /// <summary>The differences between a text and the current one, by language.</summary>
@@ -265,12 +270,12 @@ internal sealed class UpdateHistory(
 
     /// <summary>The files of a writing whose list of names was erased. Those that are gone have only their ids.</summary>
     private async Task<ImmutableArray<AttachedFile>> FilesAfterErasure(
-        ContentHashes said,
+        ContentHashes contentHashes,
         CancellationToken cancellation
     )
     {
         var current = (await Content(cancellation)).Files;
-        return [.. said.AllFiles.Select(id => current.FirstOrDefault(it => it.Id == id) ?? Nameless(id))];
+        return [.. contentHashes.AllFiles.Select(id => current.FirstOrDefault(it => it.Id == id) ?? Nameless(id))];
 
         static AttachedFile Nameless(FileId id) =>
             new(id, Address: id, Number: 0, Name: "", MediaType: "", Length: 0, Hash: "");
@@ -306,6 +311,6 @@ internal sealed class UpdateHistory(
         return texts;
     }
 
-    private ImmutableArray<string> RedactedOf(ContentHashes said) =>
-        [.. said.Texts.Where(it => journal.Durable.State.IsRedacted(it.Hash)).Select(it => it.Language)];
+    private ImmutableArray<string> RedactedOf(ContentHashes contentHashes) =>
+        [.. contentHashes.Texts.Where(it => journal.Durable.State.IsRedacted(it.Hash)).Select(it => it.Language)];
 }

@@ -9,6 +9,7 @@ using NetworkBackend.Pictures;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Sources;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Updates;
@@ -91,7 +92,7 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
         var isFull = Update.Concerns(by, owner, others, source is not null);
         var (files, media) = Attachments.Of(row.TextOrNull("attached"));
         return new(
-            Id: new(row.Text("id")),
+            Id: new UpdateId(row.Text("id")),
             Version: row.Long("version"),
             State: row.Value<UpdateState>("state"),
             Owner: owner,
@@ -120,7 +121,7 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
             Reason: null,
             Full: isFull,
             Source: null,
-            Imported: source is null ? null : new(new(source), null),
+            Imported: source is null ? null : new(new SourceId(source), null),
             MergedInto: row.TextOrNull("merged_into") is { } into ? new(into) : null
         )
         {

@@ -115,7 +115,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
             return Decision.AlreadySo;
         }
 
-        var said = update.Said with { Networks = update.Said.Networks.Remove(network) };
-        return update.WritingOf(said, now);
+        var contentHashes = update.Said with { Networks = update.Said.Networks.Remove(network) };
+        return update.WritingOf(contentHashes, now);
     }
 }

@@ -90,17 +90,24 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
     public void Forget(IEnumerable<string> hashes) => _texts.Forget(hashes);
 
     /// <summary>The content with its texts, without the redacted ones.</summary>
-    public async Task<UpdateContent> Content(string stream, ContentHashes said, CancellationToken cancellation)
+    public async Task<UpdateContent> Content(string stream, ContentHashes contentHashes, CancellationToken cancellation)
     {
-        var texts = await Read(stream, said, cancellation);
+        var texts = await Read(stream, contentHashes, cancellation);
         var attachments = Attachments.Of(
-            said.Attached is { } attached ? texts.GetValueOrDefault(attached)?.Body : null
+            contentHashes.Attached is { } attached ? texts.GetValueOrDefault(attached)?.Body : null
         );
-        return new(said.Texts.In(texts), said.Topics, said.Tags, said.Networks, said.Audience, said.Picture)
+        return new(
+            contentHashes.Texts.In(texts),
+            contentHashes.Topics,
+            contentHashes.Tags,
+            contentHashes.Networks,
+            contentHashes.Audience,
+            contentHashes.Picture
+        )
         {
             Gallery =
             [
-                .. (said.Gallery ?? []).Select(it =>
+                .. (contentHashes.Gallery ?? []).Select(it =>
                     GalleryTexts.Read(it.Id, texts.GetValueOrDefault(it.Hash ?? "")?.Body)
                 ),
             ],
@@ -108,22 +115,22 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
             Files = attachments.Files,
             Media = attachments.Media,
             OriginalUrl = attachments.OriginalUrl,
-            OriginalDate = said.OriginalDate,
-            Material = said.Material,
+            OriginalDate = contentHashes.OriginalDate,
+            Material = contentHashes.Material,
         };
     }
 
     /// <summary>The title and summary in each language, without redacted texts.</summary>
     public async Task<ImmutableArray<EntryText>> Beginnings(
         string stream,
-        ContentHashes said,
+        ContentHashes contentHashes,
         CancellationToken cancellation
     )
     {
-        var texts = await Read(stream, said, cancellation);
+        var texts = await Read(stream, contentHashes, cancellation);
         return
         [
-            .. said
+            .. contentHashes
                 .Texts.Where(it => texts.ContainsKey(it.Hash))
                 .Select(it => new EntryText(it.Language, texts[it.Hash].Title, texts[it.Hash].Summary)),
         ];
@@ -134,15 +141,15 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
 
     private Task<ImmutableDictionary<string, StoredText>> Read(
         string stream,
-        ContentHashes said,
+        ContentHashes contentHashes,
         CancellationToken cancellation
     ) =>
         _texts.Read(
             stream,
             [
-                .. said.Texts.Select(it => it.Hash),
-                .. said.CaptionHashes(),
-                .. said.Attached is { } attached ? new[] { attached } : [],
+                .. contentHashes.Texts.Select(it => it.Hash),
+                .. contentHashes.CaptionHashes(),
+                .. contentHashes.Attached is { } attached ? new[] { attached } : [],
             ],
             cancellation
         );

@@ -12,14 +12,14 @@ internal static class UpdateViews
     /// <summary>The view of a state for a caller.</summary>
     public static async Task<UpdateView> Of(
         UpdateId id,
-        Versioned<Update> of,
+        Versioned<Update> versioned,
         Caller by,
         string stream,
         UpdateTexts texts,
         CancellationToken cancellation
     )
     {
-        var update = of.State;
+        var update = versioned.State;
         var isFull = update.Concerns(by);
         var isForOwner = isFull && by.MayReadFor(update.Owner);
         var hidesContent = update.State == UpdateState.Merged && !isFull;
@@ -31,7 +31,7 @@ internal static class UpdateViews
         var link = update.Imported?.LinkHash is { } linkHash ? await texts.Body(stream, linkHash, cancellation) : null;
         return new(
             Id: id,
-            Version: of.Version,
+            Version: versioned.Version,
             State: update.State,
             Owner: update.Owner,
             Revision: update.Revision,
@@ -63,19 +63,19 @@ internal static class UpdateViews
 
     /// <summary>The invited centres. What they wrote is for the owner and for themselves.</summary>
     private static async Task<ImmutableArray<CentreConsent>> Answers(
-        Update of,
+        Update update,
         Caller by,
         string stream,
         UpdateTexts texts,
         CancellationToken cancellation
     )
     {
-        var answers = ImmutableArray.CreateBuilder<CentreConsent>(of.Others.Length);
-        foreach (var consent in of.Others)
+        var answers = ImmutableArray.CreateBuilder<CentreConsent>(update.Others.Length);
+        foreach (var consent in update.Others)
         {
             var hash =
-                by.MayReadFor(of.Owner) || by.MayReadFor(consent.Id)
-                    ? of.Comments.FirstOrDefault(other => other.Centre == consent.Id)?.Hash
+                by.MayReadFor(update.Owner) || by.MayReadFor(consent.Id)
+                    ? update.Comments.FirstOrDefault(other => other.Centre == consent.Id)?.Hash
                     : null;
             answers.Add(
                 hash is null ? consent : consent with { Comment = await texts.Body(stream, hash, cancellation) }
@@ -86,14 +86,14 @@ internal static class UpdateViews
     }
 
     private static async Task<ImmutableArray<Redaction>> Redactions(
-        Update of,
+        Update update,
         string stream,
         UpdateTexts texts,
         CancellationToken cancellation
     )
     {
         var redactions = ImmutableArray.CreateBuilder<Redaction>();
-        foreach (var redacted in of.Redactions)
+        foreach (var redacted in update.Redactions)
         {
             redactions.Add(
                 new(

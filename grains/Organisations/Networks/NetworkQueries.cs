@@ -91,9 +91,9 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             row => (What: row.Text("what"), Word: row.Text("word"), Number: row.Long("number")),
             cancellation
         );
-        ImmutableSortedDictionary<string, long> CountsBy(string what) =>
+        ImmutableSortedDictionary<string, long> CountsBy(string dimension) =>
             counts
-                .Where(it => it.What == what)
+                .Where(it => it.What == dimension)
                 .ToImmutableSortedDictionary(it => it.Word, it => it.Number, StringComparer.Ordinal);
         var updates = await readModel.Query(
             PublicUpdates(network),
@@ -298,7 +298,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     {
         var membership = JournalJson.Read<Membership>(row.Text("membership"));
         var (name, kind) = ReadNameAndKind(row);
-        return new(new(row.Text("member")), name, kind, membership.TookPartAs!, membership.Periods);
+        return new(new OrganisationId(row.Text("member")), name, kind, membership.TookPartAs!, membership.Periods);
     }
 
     private NetworkView ReadNetwork(IRow row) =>

@@ -28,10 +28,10 @@ internal sealed class HoursGrain(
     public async Task<Outcome<HoursView>> Put(Command command, CentreHours hours, CancellationToken cancellation)
     {
         var isCentre = Exists || (await GrainFactory.CentreQueries.Missing([Id], cancellation)).IsEmpty;
-        if (OpeningHours.CheckOwner(isCentre) is { } notFound)
+        if (OpeningHours.CheckOwner(isCentre) is { } ownerRefusal)
         {
             ForgetIfUnknown();
-            return notFound;
+            return ownerRefusal;
         }
 
         var today = Today;
@@ -182,7 +182,8 @@ internal sealed class HoursGrain(
             return null;
         }
 
-        if ((decide(state).Refusal ?? CommonRefusals.IfStale(command, version)) is { } refusal)
+        var refusal = decide(state).Refusal ?? CommonRefusals.IfStale(command, version);
+        if (refusal is not null)
         {
             return refusal;
         }

@@ -16,7 +16,7 @@ internal static class PlaceTasks
     public static IEnumerable<WaitingTask> Of(CentreProfile profile, CentreHours? hours)
     {
         var address = hours?.Address ?? profile.Contact?.Address;
-        if (hours?.Visits == Visits.NoVisits || (profile.Place ?? address) is null)
+        if (hours?.Visits == Visits.NoVisits || (profile.Place is null && address is null))
         {
             return [];
         }

@@ -98,7 +98,14 @@ internal sealed class AuditQueries(
     private async Task<bool> Concerns(Caller by, string stream, CancellationToken cancellation)
     {
         AuditListQuery query = new(
-            new(stream, by.IsOperator ? null : by.Organisation, Person: null, Type: null, From: null, To: null),
+            new AuditFilter(
+                stream,
+                by.IsOperator ? null : by.Organisation,
+                Person: null,
+                Type: null,
+                From: null,
+                To: null
+            ),
             0,
             long.MaxValue,
             long.MaxValue,
@@ -134,8 +141,8 @@ internal sealed class AuditQueries(
     }
 
     /// <summary>The stream of a resource; null if there is no such type of resource.</summary>
-    private string? StreamOf(string thing) =>
-        thing.Split('/', 2) is [var kind, { Length: > 0 } id] && _concepts.TryGetValue(kind, out var concept)
+    private string? StreamOf(string resource) =>
+        resource.Split('/', 2) is [var kind, { Length: > 0 } id] && _concepts.TryGetValue(kind, out var concept)
             ? concept.StreamOf(id)
             : null;
 

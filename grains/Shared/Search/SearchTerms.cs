@@ -67,10 +67,10 @@ internal static class SearchTerms
     }
 
     /// <summary>Encodes a word as a term. Prefixes of words become prefixes of terms.</summary>
-    public static string Term(char what, string word)
+    public static string Term(char prefix, string word)
     {
         StringBuilder term = new(word.Length + 1);
-        term.Append(what);
+        term.Append(prefix);
         foreach (var letter in word)
         {
             if (letter is (>= 'a' and <= 'w') or 'y' or 'z' || char.IsAsciiDigit(letter))

@@ -34,8 +34,8 @@ internal static class SearchTiers
         ];
     }
 
-    private static Clause All(IEnumerable<Clause> of) =>
-        of.ToImmutableArray() is [var one] ? one : new Clause.All([.. of]);
+    private static Clause All(IEnumerable<Clause> clauses) =>
+        clauses.ToImmutableArray() is [var one] ? one : new Clause.All([.. clauses]);
 }
 
 /// <summary>Terms for permissions and metadata.</summary>

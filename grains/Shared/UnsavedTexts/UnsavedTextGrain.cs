@@ -46,7 +46,7 @@ internal sealed class UnsavedTextGrain(
     public async Task<UnsavedText?> Read(
         Caller by,
         OrganisationId? organisation,
-        TypedForm of,
+        TypedForm typedForm,
         CancellationToken cancellation
     )
     {
@@ -58,7 +58,7 @@ internal sealed class UnsavedTextGrain(
         var rows = await readModel.Query(
             $"""
             SELECT form, number, page, title, version, at, ended, finished, organisation, fields FROM unsaved_text
-            WHERE owner = {owner} AND form = {of.Form} AND number = {of.Number} AND NOT ended
+            WHERE owner = {owner} AND form = {typedForm.Form} AND number = {typedForm.Number} AND NOT ended
             """,
             Read,
             cancellation
@@ -127,7 +127,7 @@ internal sealed class UnsavedTextGrain(
     public async Task End(
         Caller by,
         OrganisationId? organisation,
-        TypedForm of,
+        TypedForm typedForm,
         ContinuedText? continued,
         EndOfText why,
         CancellationToken cancellation
@@ -143,7 +143,7 @@ internal sealed class UnsavedTextGrain(
         if (why == EndOfText.Saved)
         {
             var kept = await readModel.Query(
-                $"SELECT version FROM unsaved_text WHERE owner = {owner} AND form = {of.Form} AND title <> ''",
+                $"SELECT version FROM unsaved_text WHERE owner = {owner} AND form = {typedForm.Form} AND title <> ''",
                 row => row.Long("version"),
                 cancellation
             );
@@ -155,7 +155,7 @@ internal sealed class UnsavedTextGrain(
         var end = Statement.Of(
             $"""
             INSERT INTO unsaved_text (owner, form, number, person, organisation, page, title, fields, version, at, ended, finished)
-            VALUES ({owner}, {of.Form}, {of.Number}, {by.Person?.Value}, {organisation?.Value},
+            VALUES ({owner}, {typedForm.Form}, {typedForm.Number}, {by.Person?.Value}, {organisation?.Value},
               {""}, {""}, {"[]"}, {0L}, {now}, TRUE, {why != EndOfText.Moved})
             ON CONFLICT (owner, form, number) DO UPDATE SET page = '', title = '', fields = '[]', at = excluded.at, ended = TRUE, finished = excluded.finished
             """
@@ -163,13 +163,13 @@ internal sealed class UnsavedTextGrain(
         {
             Erases = erases,
         };
-        await store.Write([end, .. DeleteContinued(owner, of.Form, continued)], now, cancellation);
+        await store.Write([end, .. DeleteContinued(owner, typedForm.Form, continued)], now, cancellation);
     }
 
     public async Task MoveToBin(
         Caller by,
         OrganisationId? organisation,
-        TypedForm of,
+        TypedForm typedForm,
         string? continuedAs,
         CancellationToken cancellation
     )
@@ -181,13 +181,13 @@ internal sealed class UnsavedTextGrain(
 
         // A page in which nothing was typed yet gets an empty row, which refuses what arrives late.
         var now = clock.GetUtcNow();
-        var moves = new[] { of.Number, continuedAs }
+        var moves = new[] { typedForm.Number, continuedAs }
             .OfType<string>()
             .Select(number =>
                 Statement.Of(
                     $"""
                     INSERT INTO unsaved_text (owner, form, number, person, organisation, page, title, fields, version, at, ended, finished)
-                    VALUES ({owner}, {of.Form}, {number}, {by.Person?.Value}, {organisation?.Value},
+                    VALUES ({owner}, {typedForm.Form}, {number}, {by.Person?.Value}, {organisation?.Value},
                       {""}, {""}, {"[]"}, {0L}, {now}, TRUE, {continuedAs is not null})
                     ON CONFLICT (owner, form, number) DO UPDATE SET at = excluded.at, ended = TRUE, finished = excluded.finished
                     """
@@ -199,7 +199,7 @@ internal sealed class UnsavedTextGrain(
     public async Task<UnsavedText?> Restore(
         Caller by,
         OrganisationId? organisation,
-        TypedForm of,
+        TypedForm typedForm,
         CancellationToken cancellation
     )
     {
@@ -208,11 +208,11 @@ internal sealed class UnsavedTextGrain(
             $"""
             UPDATE unsaved_text SET at = {now}, ended = FALSE, finished = FALSE
             WHERE owner = {OwnerOf(by, organisation) ?? ""}
-              AND form = {of.Form} AND number = {of.Number} AND title <> ''
+              AND form = {typedForm.Form} AND number = {typedForm.Number} AND title <> ''
             """
         );
         await store.Write([restore], now, cancellation);
-        return await Read(by, organisation, of, cancellation);
+        return await Read(by, organisation, typedForm, cancellation);
     }
 
     /// <summary>Erases everything that a person typed.</summary>
@@ -260,13 +260,16 @@ internal sealed class UnsavedTextGrain(
         ];
     }
 
-    private static string? OwnerOf(Caller by, OrganisationId? organisation) =>
-        (by.Person?.Value ?? by.Key?.Value) is { } who ? $"{who}/{organisation}" : null;
+    private static string? OwnerOf(Caller by, OrganisationId? organisation)
+    {
+        var who = by.Person?.Value ?? by.Key?.Value;
+        return who is not null ? $"{who}/{organisation}" : null;
+    }
 
     private static (UnsavedText Text, bool IsFinished) Read(IRow row) =>
         (
             new(
-                new(row.Text("form"), row.Text("number")),
+                new TypedForm(row.Text("form"), row.Text("number")),
                 row.Text("page"),
                 row.Text("title"),
                 row.Long("version"),

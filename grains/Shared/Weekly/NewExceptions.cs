@@ -102,12 +102,12 @@ internal static class NewExceptions
     }
 
     /// <summary>Some days of an exception. A single one must not open a day that all of them left closed.</summary>
-    private static WeeklyException Part(WeeklyException of, DateOnly first, DateOnly last) =>
-        of with
+    private static WeeklyException Part(WeeklyException exception, DateOnly first, DateOnly last) =>
+        exception with
         {
             Date = first,
             Until = last == first ? null : last,
-            OnClosedDays = of.Times.IsEmpty ? null : of.OpensClosedDays,
+            OnClosedDays = exception.Times.IsEmpty ? null : exception.OpensClosedDays,
         };
 
     /// <summary>The runs of days that follow each other.</summary>
@@ -116,6 +116,8 @@ internal static class NewExceptions
             .GroupBy(it => it.Item.DayNumber - it.Index, it => it.Item)
             .Select(run => (run.First(), run.Last()));
 
-    private static IEnumerable<DateOnly> Days(WeeklyException of) =>
-        Enumerable.Range(of.Date.DayNumber, of.Last.DayNumber - of.Date.DayNumber + 1).Select(DateOnly.FromDayNumber);
+    private static IEnumerable<DateOnly> Days(WeeklyException exception) =>
+        Enumerable
+            .Range(exception.Date.DayNumber, exception.Last.DayNumber - exception.Date.DayNumber + 1)
+            .Select(DateOnly.FromDayNumber);
 }

@@ -39,12 +39,12 @@ internal static class Amendment
         var end = 0;
         foreach (var (slot, original) in unedited.Slots.Index())
         {
-            var now = theirs.Slots[slot];
-            var start = now.FirstOrDefault()?.From ?? end;
-            end = now.LastOrDefault()?.To ?? end;
+            var amendedSlot = theirs.Slots[slot];
+            var start = amendedSlot.FirstOrDefault()?.From ?? end;
+            end = amendedSlot.LastOrDefault()?.To ?? end;
 
-            var result = MergeSlot(original, mine.Slots[slot], now);
-            var isGoneInBoth = now.Count == 0 && mine.Slots[slot].Count == 0;
+            var result = MergeSlot(original, mine.Slots[slot], amendedSlot);
+            var isGoneInBoth = amendedSlot.Count == 0 && mine.Slots[slot].Count == 0;
             if (result is null || (isGoneInBoth && mine.Moved.Contains(slot) != theirs.Moved.Contains(slot)))
             {
                 conflict ??= new(Join(original), current[start..end], start);

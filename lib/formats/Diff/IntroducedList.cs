@@ -35,7 +35,7 @@ internal sealed partial record IntroducedList(Segment Passage, List<(int Context
 
             var start = previousEnd + introduction.From;
             previousEnd = list.Index + list.Length;
-            yield return new(new(start, text[start..previousEnd].TrimEnd()), ItemsOf(list, introduction.Text));
+            yield return new(new Segment(start, text[start..previousEnd].TrimEnd()), ItemsOf(list, introduction.Text));
         }
     }
 

@@ -68,32 +68,43 @@ internal sealed class Positions(Wording wording)
         [
             Title("others", wording.Others),
             Table(wording.Others, verdicts),
-            .. verdicts.Where(HasWords).SelectMany((it, index) => Words(it, $"others-{Number(index)}", 2)),
+            .. verdicts.Where(HasWords).SelectMany((it, index) => QuotedStatement(it, $"others-{Number(index)}", 2)),
         ];
     }
 
     private IEnumerable<Block> InOwnWords(
         string anchor,
         string title,
-        Func<string, string> of,
+        Func<string, string> headingFor,
         ImmutableArray<OrganisationVerdict> verdicts
     ) =>
         verdicts.IsEmpty
             ? []
-            : [Title(anchor, title), .. verdicts.SelectMany((it, index) => Own(it, $"{anchor}-{Number(index)}", of))];
+            :
+            [
+                Title(anchor, title),
+                .. verdicts.SelectMany((it, index) => HeadedStatement(it, $"{anchor}-{Number(index)}", headingFor)),
+            ];
 
-    private IEnumerable<Block> Own(OrganisationVerdict verdict, string anchor, Func<string, string> of) =>
-        [new Heading(3, anchor, [new Words(of(PlainText.OfName(verdict.Organisation)))]), .. Words(verdict, anchor, 3)];
+    private IEnumerable<Block> HeadedStatement(
+        OrganisationVerdict verdict,
+        string anchor,
+        Func<string, string> headingFor
+    ) =>
+        [
+            new Heading(3, anchor, [new Words(headingFor(PlainText.OfName(verdict.Organisation)))]),
+            .. QuotedStatement(verdict, anchor, 3),
+        ];
 
     /// <summary>An organisation's statement, as a quotation under its name, so that it cannot be mistaken for somebody else's.</summary>
-    private IEnumerable<Block> Words(OrganisationVerdict verdict, string anchor, int level)
+    private IEnumerable<Block> QuotedStatement(OrganisationVerdict verdict, string anchor, int level)
     {
         var name = new Marked(Mark.Strong, [new Words(PlainText.OfName(verdict.Organisation))]);
-        var says = $" ({wording.Day(Oslo.DayOf(verdict.At))}): {Position(verdict)}. ";
+        var attribution = $" ({wording.Day(Oslo.DayOf(verdict.At))}): {Position(verdict)}. ";
         var quoted = Passage.Of(verdict.Words, level, anchor);
         return quoted.IsEmpty
-            ? [new Paragraph([name, new Words(says + wording.NoWords)])]
-            : [new Paragraph([name, new Words(says + wording.OwnWords)]), new Quote(quoted)];
+            ? [new Paragraph([name, new Words(attribution + wording.NoWords)])]
+            : [new Paragraph([name, new Words(attribution + wording.OwnWords)]), new Quote(quoted)];
     }
 
     private static bool HasWords(OrganisationVerdict verdict) => !string.IsNullOrWhiteSpace(verdict.Words);

@@ -104,8 +104,8 @@ internal sealed partial class Wording(string language)
 
     public string Quoted(string title) => _say[$"«{title}»", $"‘{title}’"];
 
-    public string Excepting(string name, string what) =>
-        _say[$"{name} (med unntak for {what})", $"{name} (except {what})"];
+    public string Excepting(string name, string sections) =>
+        _say[$"{name} (med unntak for {sections})", $"{name} (except {sections})"];
 
     [GeneratedRegex(
         @"^(?:høring|høyring|consultation)\s*[–—:-]\s*(?=\S)",
@@ -114,7 +114,8 @@ internal sealed partial class Wording(string language)
     private static partial Regex Consultation();
 
     /// <summary>The phrase for a signature with exceptions.</summary>
-    public string SignsExcept(string what) => _say[$"Signerer med unntak for {what}", $"Signs, except {what}"];
+    public string SignsExcept(string sections) =>
+        _say[$"Signerer med unntak for {sections}", $"Signs, except {sections}"];
 
     public string OneSection(string number) => _say[$"del {number}", $"section {number}"];
 

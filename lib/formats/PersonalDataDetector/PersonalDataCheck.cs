@@ -21,12 +21,12 @@ internal static class PersonalDataCheck
     {
         var findings = ImmutableArray.CreateBuilder<Finding>();
         Dictionary<string, int> equals = new(StringComparer.Ordinal);
-        foreach (var (finding, what) in Passages(text))
+        foreach (var (finding, passage) in Passages(text))
         {
-            var number = equals[what] = equals.GetValueOrDefault(what) + 1;
+            var number = equals[passage] = equals.GetValueOrDefault(passage) + 1;
             findings.Add(
                 new(
-                    IdOf($"{number.ToString(CultureInfo.InvariantCulture)}\n{what}", secret),
+                    IdOf($"{number.ToString(CultureInfo.InvariantCulture)}\n{passage}", secret),
                     finding.Kind,
                     finding.From,
                     finding.To,
@@ -53,8 +53,8 @@ internal static class PersonalDataCheck
             .Select(it => What(text, it));
 
     /// <summary>An id that reveals nothing about the passage without the secret.</summary>
-    public static string IdOf(string what, ReadOnlySpan<byte> secret) =>
-        Convert.ToHexStringLower(HMACSHA256.HashData(secret, Encoding.UTF8.GetBytes(what)))[..32];
+    public static string IdOf(string passage, ReadOnlySpan<byte> secret) =>
+        Convert.ToHexStringLower(HMACSHA256.HashData(secret, Encoding.UTF8.GetBytes(passage)))[..32];
 
     private static string What(string text, PossibleFinding finding) =>
         $"{finding.Kind}\n{finding.Known ?? Collapsed(text[finding.From..finding.To])}";

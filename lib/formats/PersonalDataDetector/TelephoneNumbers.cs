@@ -152,5 +152,6 @@ internal static class TelephoneNumbers
             out var day
         ) && day.Year is > 1800 and < 2200;
 
-    private static bool IsAt(string text, int at, char what) => at >= 0 && at < text.Length && text[at] == what;
+    private static bool IsAt(string text, int at, char character) =>
+        at >= 0 && at < text.Length && text[at] == character;
 }

@@ -32,7 +32,7 @@ internal static partial class ListLabels
         foreach (var item in body.QuerySelectorAll("ol > li, ul > li").Where(it => !HtmlStyle.IsHidden(it)))
         {
             var list = item.ParentElement!;
-            var numbering = numberings.GetValueOrDefault(list) ?? new(new(), list, prefix: "");
+            var numbering = numberings.GetValueOrDefault(list) ?? new(new ListNumbers(), list, prefix: "");
             numberings[list] = numbering;
             var number = numbering.Count(item);
             var style = styles.Of(item) ?? styles.Of(list) ?? (list.LocalName == "ol" ? "decimal" : "disc");

@@ -5,12 +5,12 @@ namespace NetworkBackend.Html.Converting;
 /// <summary>Estimates from the tags how deeply HTML is nested. Takes linear time, whatever the text is.</summary>
 internal static class Nesting
 {
-    private const int Deep = 250;
+    private const int MaxDepth = 250;
 
     /// <summary>The limit for elements that may lack their end tag, because the next one of their kind ends them.</summary>
-    private const int ManyUnended = 5_000;
+    private const int MaxUnended = 5_000;
 
-    private static readonly FrozenSet<string> endByThemselves = FrozenSet.Create(
+    private static readonly FrozenSet<string> optionalEndTags = FrozenSet.Create(
         StringComparer.OrdinalIgnoreCase,
         "p",
         "li",
@@ -24,7 +24,7 @@ internal static class Nesting
         "thead"
     );
 
-    private static readonly FrozenSet<string> neverEnd = FrozenSet.Create(
+    private static readonly FrozenSet<string> voidElements = FrozenSet.Create(
         StringComparer.OrdinalIgnoreCase,
         "area",
         "base",
@@ -62,12 +62,12 @@ internal static class Nesting
 
             var step = html[at + 1] == '/' ? -1 : 1;
             var name = NameAt(html, step < 0 ? at + 2 : at + 1);
-            if (name.Length == 0 || neverEnd.Contains(name))
+            if (name.Length == 0 || voidElements.Contains(name))
             {
                 continue;
             }
 
-            if (endByThemselves.Contains(name))
+            if (optionalEndTags.Contains(name))
             {
                 unended = Math.Max(0, unended + step);
             }
@@ -76,7 +76,7 @@ internal static class Nesting
                 open = Math.Max(0, open + step);
             }
 
-            if (open > Deep || unended > ManyUnended)
+            if (open > MaxDepth || unended > MaxUnended)
             {
                 return true;
             }

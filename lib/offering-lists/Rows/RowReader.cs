@@ -117,7 +117,8 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
             && !WhenInWords.SaysEveryWeek(fields.When);
         var rhythm = isWeekly ? elsewhere.Select(WhenInWords.RhythmIn).FirstOrDefault(it => it is not null) : null;
         var period = isWeekly && times is { From: null, Until: null } ? WhenInWords.PeriodIn(fields.Title) : null;
-        return (rhythm ?? period) is { } phrase ? new(Unclear.RhythmElsewhere, phrase) : null;
+        var phrase = rhythm ?? period;
+        return phrase is null ? null : new(Unclear.RhythmElsewhere, phrase);
     }
 
     /// <summary>An empty cell means free, unless another text names a price.</summary>

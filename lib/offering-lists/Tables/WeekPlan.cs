@@ -212,8 +212,8 @@ internal sealed class WeekPlan
             return;
         }
 
-        var now = PlanTimes.Span().Match(entry.Time);
-        var start = now.Success ? now.Groups["from"].Value : PlanTimes.StartIn(entry.Time);
+        var timeRange = PlanTimes.Span().Match(entry.Time);
+        var start = timeRange.Success ? timeRange.Groups["from"].Value : PlanTimes.StartIn(entry.Time);
         var index = start is null
             ? -1
             : entries.FindLastIndex(it =>
@@ -228,7 +228,7 @@ internal sealed class WeekPlan
         var from = PlanTimes.Span().Match(entries[index].Time).Groups["from"].Value;
         entries[index] = entries[index] with
         {
-            Time = now.Success ? $"{from}–{entry.Time[now.Groups["to"].Index..]}" : from,
+            Time = timeRange.Success ? $"{from}–{entry.Time[timeRange.Groups["to"].Index..]}" : from,
             IsEndAssumed = entry.IsEndAssumed,
         };
     }

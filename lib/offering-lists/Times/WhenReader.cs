@@ -376,9 +376,9 @@ internal sealed partial class WhenReader(string text, DateOnly today)
         return Now;
     }
 
-    private Match Take(Regex what)
+    private Match Take(Regex pattern)
     {
-        var found = what.Match(text, at);
+        var found = pattern.Match(text, at);
         at += found.Length;
         return found;
     }

@@ -44,14 +44,15 @@ internal sealed class ChainWalk(IDatabase database, JournalKey key)
                 last = new(hashed.Stream, 0, 0, HashedEvent.Beginning);
             }
 
-            if ((Broken(last, position, hash, hashed) ?? (lacks ? "The event's texts are missing." : null)) is { } what)
+            var defect = Broken(last, position, hash, hashed) ?? (lacks ? "The event's texts are missing." : null);
+            if (defect is not null)
             {
                 return new(
                     last,
                     events,
                     streams,
                     Payloads: [],
-                    new(position, hashed.Stream, hashed.Version, what),
+                    new(position, hashed.Stream, hashed.Version, defect),
                     IsLast: true
                 );
             }

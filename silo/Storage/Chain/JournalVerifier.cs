@@ -50,7 +50,9 @@ internal sealed partial class JournalVerifier(
     /// <param name="seen">Called after each event with their number so far.</param>
     public async Task<Verification> Verify(CancellationToken cancellation, Action<long>? seen = null)
     {
-        Walk walk = new(new(Part.Chains, 0, ""), await Head(cancellation), null, long.MaxValue, () => false)
+        Walk walk = new(new VerificationCursor(Part.Chains, 0, ""), await Head(cancellation), null, long.MaxValue, () =>
+            false
+        )
         {
             Seen = seen,
         };

@@ -74,8 +74,8 @@ internal sealed class TextVerifier(IDatabase database)
     /// <returns>The last entry if there are more, and the first missing text.</returns>
     public async Task<(string? Last, JournalBreak? Break)> NextVariants(string after, CancellationToken cancellation)
     {
-        var place = after.Split(' ') is [var id, var number, var which]
-            ? (Id: id, Revision: Number(number), At: Number(which))
+        var place = after.Split(' ') is [var id, var number, var index]
+            ? (Id: id, Revision: Number(number), At: Number(index))
             : ("", 0, 0);
         var page = await database.Read(
             Statement.Of(

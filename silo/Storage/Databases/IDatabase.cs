@@ -64,7 +64,7 @@ internal interface IDatabase : IAsyncDisposable
     /// (docs/privacy/erasure.md#erased-data). Safe to repeat.
     /// </summary>
     /// <returns>False if a reader still needs the old data, or the database is unavailable.</returns>
-    Task<bool> TryForget();
+    Task<bool> TryPurgeErased();
 
     /// <summary>Runs a query without a transaction, on a pooled connection.</summary>
     /// <exception cref="StorageException">The database is unavailable.</exception>

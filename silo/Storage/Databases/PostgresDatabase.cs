@@ -92,7 +92,7 @@ internal sealed partial class PostgresDatabase : IDatabase
         Write(work, hasNoTimeLimit: false, mayRetry: true);
 
     /// <summary>Does nothing: <see cref="ErasedTables"/> writes the tables anew at night, because that blocks everybody.</summary>
-    public Task<bool> TryForget() => Task.FromResult(true);
+    public Task<bool> TryPurgeErased() => Task.FromResult(true);
 
     public ValueTask<ImmutableArray<T>> Read<T>(
         Statement query,

@@ -141,7 +141,7 @@ internal sealed partial class SqliteDatabase : IDatabase
             }
         });
 
-    public Task<bool> TryForget() =>
+    public Task<bool> TryPurgeErased() =>
         thread.Do(() =>
         {
             try

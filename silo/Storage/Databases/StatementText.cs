@@ -48,8 +48,11 @@ internal sealed partial class StatementText
         });
 
     /// <summary>True if it may read or write this table.</summary>
-    public bool Concerns(string table) =>
-        (Inserted?.Table ?? Changed?.Table) is { } only ? only == table : words.Contains(table);
+    public bool Concerns(string table)
+    {
+        var writtenTable = Inserted?.Table ?? Changed?.Table;
+        return writtenTable is not null ? writtenTable == table : words.Contains(table);
+    }
 
     [GeneratedRegex(
         @"^\s*INSERT INTO (?<table>\w+) \((?<columns>[\w\s,]+)\)\s+VALUES \((?<values>[^()]+)\)\s*(?<rest>(?:ON CONFLICT \((?<key>[\w\s,]+)\) DO (?:NOTHING|(?<update>UPDATE SET) [^@]+))?)\s*$",

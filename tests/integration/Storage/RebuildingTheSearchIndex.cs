@@ -74,7 +74,7 @@ public class RebuildingTheSearchIndex
 
     private static async Task<bool> IsInTheFile(OpenStorage storage, FreshDatabase database)
     {
-        await Waiting.Until(storage.Database.TryForget);
+        await Waiting.Until(storage.Database.TryPurgeErased);
         var bytes = await File.ReadAllBytesAsync(Path.Combine(database.Folder, DataFiles.Sqlite));
         return bytes.AsSpan().IndexOf(Encoding.ASCII.GetBytes(Secret)) >= 0;
     }

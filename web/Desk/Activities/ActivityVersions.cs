@@ -38,30 +38,30 @@ internal sealed class ActivityVersions(IGrainFactory grains) : IWrittenTogether
                     .OrEmpty()
                     .Select(it => new VersionInList(it.Number, it.By, it.IsErased)),
             Read = async number =>
-                (await Versions(number + 1, 1)).First() is not { IsErased: false } then
+                (await Versions(number + 1, 1)).First() is not { IsErased: false } earlier
                     ? null
                     : new(
                         [
-                            .. form.TextsOf(then.Profile),
+                            .. form.TextsOf(earlier.Profile),
                             Field.Text(
                                 request.At.Site.Words.Programme,
                                 "program",
-                                ProgrammeLines.Of(then.Programme, then.Starts, request.At.Words)
+                                ProgrammeLines.Of(earlier.Programme, earlier.Starts, request.At.Words)
                             ),
                         ],
                         async (command, expected) =>
-                            (await grains.Activity(id).Change(command, expected, Back(then), cancellation)).Refusal
+                            (await grains.Activity(id).Change(command, expected, Back(earlier), cancellation)).Refusal
                     ),
         };
 
         Task<Outcome<ImmutableArray<ActivityVersion>>> Versions(long before, int limit) =>
             grains.VersionQueries.OfActivity(request.By, id, before, limit, cancellation);
 
-        ActivityChange Back(ActivityVersion then) =>
+        ActivityChange Back(ActivityVersion earlier) =>
             new(
-                form.Restore(then.Profile),
+                form.Restore(earlier.Profile),
                 Time: null,
-                activity.Starts is { } starts ? ProgrammeLines.Moved(then.Programme, then.Starts, starts) : null,
+                activity.Starts is { } starts ? ProgrammeLines.Moved(earlier.Programme, earlier.Starts, starts) : null,
                 Organisers: null,
                 Pools: null,
                 Rules: null

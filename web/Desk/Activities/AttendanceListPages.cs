@@ -297,7 +297,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             ).Refusal,
             AttendanceButtons.CompleteFollowUp => await activity.CompleteFollowUp(
                 request.Command(),
-                new(new(request.Text("hvem")), request.Choice("om", FollowUpKind.Change)),
+                new(new RegistrationId(request.Text("hvem")), request.Choice("om", FollowUpKind.Change)),
                 request.Number("sett") ?? 0,
                 cancellation
             ),

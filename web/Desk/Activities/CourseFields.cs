@@ -1,4 +1,5 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Calendars;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
@@ -36,7 +37,14 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
                 && course.Programme.Any(it => it.Title == words.TimeNumber(Rows.Count))
                 && course.Programme.All(it => it.Title != words.TimeNumber(Rows.Count + 1));
             var title = isNumbered ? words.TimeNumber(Rows.Count + 1) : words.UnnumberedDay;
-            return new(new(null, day.Starts), new(null, day.Ends), title, Track: null, Room: null, Speakers: []);
+            return new(
+                new Moment(null, day.Starts),
+                new Moment(null, day.Ends),
+                title,
+                Track: null,
+                Room: null,
+                Speakers: []
+            );
         }
     }
 

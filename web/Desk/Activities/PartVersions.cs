@@ -51,12 +51,12 @@ internal sealed class PartVersions(IGrainFactory grains) : IWrittenTogether
                     ));
             },
             Read = async number =>
-                (await texts.Get(request.By, part, (int)number, cancellation)).Value is not { } then
+                (await texts.Get(request.By, part, (int)number, cancellation)).Value is not { } earlier
                     ? null
                     : new(
                         [
-                            Field.Line(words.Title, "tittel", then.Part.Title),
-                            Field.Text(words.Text, "tekst", then.Text),
+                            Field.Line(words.Title, "tittel", earlier.Part.Title),
+                            Field.Text(words.Text, "tekst", earlier.Text),
                         ],
                         async (command, expected) =>
                         {
@@ -64,7 +64,7 @@ internal sealed class PartVersions(IGrainFactory grains) : IWrittenTogether
                                 command,
                                 part,
                                 (int)expected,
-                                new(then.Part.Title, then.Text),
+                                new(earlier.Part.Title, earlier.Text),
                                 cancellation
                             );
                             return written.Refusal;

@@ -115,7 +115,7 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
             { Question: null } => words.Minutes,
             _ => "",
         };
-        Form<PartText> form = new(new(text?.Part.Title ?? usualTitle, text?.Text ?? ""))
+        Form<PartText> form = new(new PartText(text?.Part.Title ?? usualTitle, text?.Text ?? ""))
         {
             Version = text?.Part.Version ?? 0,
             VersionName = "fra-versjon",

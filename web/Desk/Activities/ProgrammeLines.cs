@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
+using NetworkBackend.Calendars;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Words;
 
@@ -118,12 +119,19 @@ internal static class ProgrammeLines
         + one.Reverse().Zip(other.Reverse()).TakeWhile(it => it.First == it.Second).Count();
 
     private static ProgrammeSession SessionOf(ProgrammeText.Session line, ProgrammeSession? was) =>
-        new(new(null, line.Starts), new(null, line.Ends), line.Title, was?.Track, was?.Room, was?.Speakers ?? []);
+        new(
+            new Moment(null, line.Starts),
+            new Moment(null, line.Ends),
+            line.Title,
+            was?.Track,
+            was?.Room,
+            was?.Speakers ?? []
+        );
 
     private static ProgrammeSession Kept(ShownSession session, TimeSpan later) =>
         new(
-            new(null, NorwegianDates.Local(session.Starts) + later),
-            new(null, NorwegianDates.Local(session.Ends) + later),
+            new Moment(null, NorwegianDates.Local(session.Starts) + later),
+            new Moment(null, NorwegianDates.Local(session.Ends) + later),
             session.Title,
             session.Track,
             session.Room,

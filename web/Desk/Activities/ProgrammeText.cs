@@ -116,9 +116,9 @@ internal static partial class ProgrammeText
         return current.AddDays(((weekday - (int)current.DayOfWeek) + 7) % 7);
     }
 
-    private static TimeSpan? Clock(Match found, string which)
+    private static TimeSpan? Clock(Match found, string groupName)
     {
-        if (found.Groups[which] is not { Success: true, Value: var typed })
+        if (found.Groups[groupName] is not { Success: true, Value: var typed })
         {
             return null;
         }

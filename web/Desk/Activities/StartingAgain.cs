@@ -1,4 +1,5 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
 using NetworkBackend.Keys;
 using NetworkBackend.Members;
@@ -34,7 +35,7 @@ internal static class StartingAgain
 
         var owner = OrganisationId.TryFrom(request.Text("hos"), out var chosen) ? chosen : request.Organisation;
         ActivityAgain again = new(
-            new(null, day.ToDateTime(TimeOnly.FromDateTime(NorwegianDates.Local(before)))),
+            new Moment(null, day.ToDateTime(TimeOnly.FromDateTime(NorwegianDates.Local(before)))),
             null,
             owner
         );

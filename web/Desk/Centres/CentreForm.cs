@@ -57,7 +57,8 @@ internal sealed class CentreForm : Form
         var hasProfile = model.Form != model.Week;
         var hasWeek = model.Form != model.Profile;
         var stored = model.Hours.Hours;
-        if ((hasWeek ? model.Hours.Week(request, today) : stored.Week) is not { } week)
+        var week = hasWeek ? model.Hours.Week(request, today) : stored.Week;
+        if (week is null)
         {
             return DeskWords.Unreadable(request.At.Words.NoSuchTime);
         }

@@ -64,7 +64,7 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
         HoursForm hours = (await at.Grains.Hours(centre.Id).Get(cancellation)).Value is { } view
             ? new(view.Hours, view.Version, view.Question, view.NeedsCheck) { InProfile = view.InProfile }
             : new(
-                new(WeeklyTimes.None, Visits.WalkIn, profile.Contact?.Address, profile.Contact?.Telephone),
+                new CentreHours(WeeklyTimes.None, Visits.WalkIn, profile.Contact?.Address, profile.Contact?.Telephone),
                 0,
                 Question: null,
                 NeedsCheck: false

@@ -35,12 +35,12 @@ internal sealed class ProfileVersions(IGrainFactory grains) : IWrittenTogether
                     .OrEmpty()
                     .Select(it => new VersionInList(it.Number, it.By, it.Profile is null)),
             Read = async number =>
-                (await Versions(number + 1, 1)).First()?.Profile is not { } then
+                (await Versions(number + 1, 1)).First()?.Profile is not { } earlier
                     ? null
-                    : new(form.TextsOf(then), async (command, expected) =>
+                    : new(form.TextsOf(earlier), async (command, expected) =>
                     {
                         var conditional = command with { Expected = expected };
-                        return (await grain.Put(conditional, form.Restore(then), cancellation)).Refusal;
+                        return (await grain.Put(conditional, form.Restore(earlier), cancellation)).Refusal;
                     }),
         };
 

@@ -81,7 +81,7 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     /// <summary>Returns the files after a form. What others added or removed since it was opened stays so.</summary>
     public static async Task<ImmutableArray<AttachedFile>> Chosen(
         DeskContext at,
-        ImmutableArray<AttachedFile> now,
+        ImmutableArray<AttachedFile> currentFiles,
         CancellationToken cancellation
     )
     {
@@ -96,12 +96,12 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
         var before = at.Form[Before].ToString().Split(' ');
         ImmutableArray<FileId> added =
         [
-            .. ids.Except(now.Select(file => file.Id)).Where(id => !before.Contains(id.Value)),
+            .. ids.Except(currentFiles.Select(file => file.Id)).Where(id => !before.Contains(id.Value)),
         ];
-        var found = now.AddRange(
+        var found = currentFiles.AddRange(
             added.IsEmpty ? [] : await at.Grains.FileQueries.OfOwner(at.Organisation!.Value, added, cancellation)
         );
-        var chosen = ids.Concat(now.Select(file => file.Id).Where(id => !before.Contains(id.Value)))
+        var chosen = ids.Concat(currentFiles.Select(file => file.Id).Where(id => !before.Contains(id.Value)))
             .Distinct()
             .Select(id => found.FirstOrDefault(file => file.Id == id))
             .OfType<AttachedFile>();

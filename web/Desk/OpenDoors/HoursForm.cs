@@ -303,8 +303,10 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
     )
     {
         var month =
-            Enum.TryParse<WeekOfMonth>(often, out var of) && Enum.IsDefined(of) && !char.IsAsciiDigit(often[0])
-                ? of
+            Enum.TryParse<WeekOfMonth>(often, out var weekOfMonth)
+            && Enum.IsDefined(weekOfMonth)
+            && !char.IsAsciiDigit(often[0])
+                ? weekOfMonth
                 : (WeekOfMonth?)null;
         var isOther = often is "denne" or "neste";
         var monday = FixedSecondWeek(today) ?? MondayOf(today).AddDays(often == "neste" ? Days.Length : 0);

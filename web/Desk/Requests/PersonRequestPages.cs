@@ -123,10 +123,10 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
             else if (
                 field?.Split('/') is [var activity, var registration]
                 && ActivityId.TryFrom(activity, out var where)
-                && RegistrationId.TryFrom(registration, out var which)
+                && RegistrationId.TryFrom(registration, out var registrationId)
             )
             {
-                registrations.Add(new(where, which));
+                registrations.Add(new(where, registrationId));
             }
         }
 

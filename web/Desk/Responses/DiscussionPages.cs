@@ -38,7 +38,7 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
         var command = request.Command();
         var section = request.NumberInPath("del") ?? 0;
         var words = request.TextOrNull("kommentar", CommandTextLimits.Comment);
-        var said = (request.Button, request.Number("trad")) switch
+        var outcome = (request.Button, request.Number("trad")) switch
         {
             (DiscussionButtons.Resolve, { } thread) when words is null => await text.ResolveThread(
                 command,
@@ -55,7 +55,7 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
             ),
             (_, var thread) => await text.Comment(command, section, thread, words, cancellation),
         };
-        if (said?.Refusal is { } refusal)
+        if (outcome?.Refusal is { } refusal)
         {
             return await page.Show(request.With(refusal), cancellation);
         }

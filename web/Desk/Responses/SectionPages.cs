@@ -54,7 +54,7 @@ public sealed record SectionModel(
             (Section?.Section.Contributors ?? Response.Centres).Select(it => it.Value)
         );
         Form<SectionText> form = new(
-            new(
+            new SectionText(
                 Section?.Section.Title ?? "",
                 Section?.Text,
                 Section is null && ChoosesWriters ? Response.Centres : null

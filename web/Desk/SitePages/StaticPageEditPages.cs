@@ -70,7 +70,7 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
         var usual = isNamed ? StaticPages.FixedText(id, request.At.Site.Words) : null;
         var (title, body) = text is not null ? (text.Title, text.Body) : usual ?? ("", "");
         var others = page?.Texts.RemoveAll(it => it.Language == language) ?? [];
-        Form<UpdateText> form = new(new(language, title, body))
+        Form<UpdateText> form = new(new UpdateText(language, title, body))
         {
             Version = page?.Version ?? 0,
             History = new(StaticPageVersions.Name, name),

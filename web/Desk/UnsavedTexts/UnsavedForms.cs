@@ -267,7 +267,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         }
 
         UnsavedText text = new(
-            new(origin.Form, number),
+            new TypedForm(origin.Form, number),
             origin.Page,
             isChanged ? origin.TitleOf(typed) : "",
             version,

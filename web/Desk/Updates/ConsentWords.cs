@@ -116,33 +116,33 @@ internal static class ConsentWords
         };
 
         /// <summary>Says what has happened to the picture, to each file, and to films and sound.</summary>
-        public IEnumerable<string> ChangesBesideText(UpdateContent before, UpdateContent now) =>
+        public IEnumerable<string> ChangesBesideText(UpdateContent before, UpdateContent after) =>
         [
-            .. words.ChangesOfPictures(before.Pictures, now.Pictures),
-            .. before.Byline == now.Byline ? [] : new[] { now.Byline is null ? words.IsRemoved(words.Byline) : $"{words.Byline}: {now.Byline}" },
-            .. now.Files.ExceptBy(before.Files.Select(it => it.Id), it => it.Id).Select(file => before.Files.Any(it => it.Address == file.Address)
+            .. words.ChangesOfPictures(before.Pictures, after.Pictures),
+            .. before.Byline == after.Byline ? [] : new[] { after.Byline is null ? words.IsRemoved(words.Byline) : $"{words.Byline}: {after.Byline}" },
+            .. after.Files.ExceptBy(before.Files.Select(it => it.Id), it => it.Id).Select(file => before.Files.Any(it => it.Address == file.Address)
                 ? words.NewVersionOf(file.Name) : words[$"Ny fil: {file.Name}", $"Ny fil: {file.Name}", $"New file: {file.Name}"]),
-            .. before.Files.ExceptBy(now.Files.Select(it => it.Address), it => it.Address)
+            .. before.Files.ExceptBy(after.Files.Select(it => it.Address), it => it.Address)
                 .Select(it => words.IsRemoved(it.Name.Length > 0 ? it.Name : words["en fil", "ei fil", "a file"])),
-            .. now.Media.Except(before.Media).Select(link => words[
+            .. after.Media.Except(before.Media).Select(link => words[
                 $"Ny eller endret lenke: {link.Url}",
                 $"Ny eller endra lenke: {link.Url}",
                 $"New or changed link: {link.Url}"]),
-            .. before.Media.Select(it => it.Url).Except(now.Media.Select(it => it.Url)).Select(words.IsRemoved),
+            .. before.Media.Select(it => it.Url).Except(after.Media.Select(it => it.Url)).Select(words.IsRemoved),
         ];
 
-        private IEnumerable<string> ChangesOfPictures(IReadOnlyList<UpdatePicture> before, IReadOnlyList<UpdatePicture> now)
+        private IEnumerable<string> ChangesOfPictures(IReadOnlyList<UpdatePicture> before, IReadOnlyList<UpdatePicture> after)
         {
-            foreach (var (index, picture) in now.Index().Where(it => !before.Contains(it.Item)))
+            foreach (var (index, picture) in after.Index().Where(it => !before.Contains(it.Item)))
             {
                 var change = before.Any(it => it.Id == picture.Id)
                     ? words["Ny bildetekst eller fotograf.", "Ny bildetekst eller fotograf.", "New caption or photographer."]
                     : words["Nytt bilde.", "Nytt bilde.", "New picture."];
-                yield return now.Count == 1 ? change : $"{words.Picture} {index + 1}: {change}";
+                yield return after.Count == 1 ? change : $"{words.Picture} {index + 1}: {change}";
             }
 
             var oldIds = before.Select(it => it.Id).ToArray();
-            var newIds = now.Select(it => it.Id).ToArray();
+            var newIds = after.Select(it => it.Id).ToArray();
             foreach (var removed in before.ExceptBy(newIds, it => it.Id))
             {
                 yield return words.IsRemoved(removed.Caption is { } caption ? $"{words.Picture} {words.Quote(caption)}" : words.Picture);
@@ -154,7 +154,7 @@ internal static class ConsentWords
             }
         }
 
-        private string IsRemoved(string what) => words[$"Tatt bort: {what}", $"Teke bort: {what}", $"Removed: {what}"];
+        private string IsRemoved(string item) => words[$"Tatt bort: {item}", $"Teke bort: {item}", $"Removed: {item}"];
 
         /// <summary>What the centre itself has answered.</summary>
         public string YouAnswered(ConsentState consent) => consent switch

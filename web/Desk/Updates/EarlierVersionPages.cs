@@ -192,8 +192,8 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
             return null;
         }
 
-        var now = (await grains.Update(id).Get(request.By, cancellation)).Value;
-        var then = (await grains.Update(id).Revision(request.By, number, cancellation)).Value;
-        return PublicForm.Of([.. TextsOf(now?.Content)], TextsOf(then?.Content));
+        var current = (await grains.Update(id).Get(request.By, cancellation)).Value;
+        var earlier = (await grains.Update(id).Revision(request.By, number, cancellation)).Value;
+        return PublicForm.Of([.. TextsOf(current?.Content)], TextsOf(earlier?.Content));
     }
 }

@@ -24,8 +24,8 @@ internal static partial class ReadableChanges
             string after,
             CancellationToken cancellation
         ) =>
-            (Lines(before), Lines(after)) is var (was, now) && was != now
-                ? queries.Compare(was, now, cancellation)
+            (Lines(before), Lines(after)) is var (was, current) && was != current
+                ? queries.Compare(was, current, cancellation)
                 : queries.Compare(before, after, cancellation);
     }
 

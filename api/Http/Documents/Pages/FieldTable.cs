@@ -82,7 +82,7 @@ internal sealed class FieldTable(JsonElement document)
                 nested,
                 Plain(inner),
                 $"{name}{(list is null ? "" : "[]")}.",
-                NameOf(inner) is { Length: > 0 } of ? [.. open, of] : open
+                NameOf(inner) is { Length: > 0 } schemaName ? [.. open, schemaName] : open
             );
             if (nested.Length > 0)
             {

@@ -61,20 +61,22 @@ internal sealed record FeedWords(
     };
 
     /// <summary>The names of what is selected, the centres first.</summary>
-    public ImmutableArray<string> NamesOf(FeedId feed, Selection selection, SiteContext at)
+    public ImmutableArray<string> NamesOf(FeedId feed, Selection selection, SiteContext site)
     {
-        var centres = selection.Centres.Select(at.NameOf).ToArray();
-        string[] together = centres is [_, .., var last] ? [$"{string.Join(", ", centres[..^1])} {And} {last}"] : centres;
+        var centres = selection.Centres.Select(site.NameOf).ToArray();
+        string[] joinedCentres = centres is [_, .., var last] ? [$"{string.Join(", ", centres[..^1])} {And} {last}"] : centres;
 
         // A tag, a word or a place cannot begin a title: "nær Hamar" does not say what the list is.
         var needsHeading = feed == FeedId.All && selection is { Centres: [], Members: [], Networks: [], Topics: [] };
-        return [.. needsHeading ? [All] : together, .. at.SubjectsOf(selection, Language, Near)];
+        string[] heading = needsHeading ? [All] : joinedCentres;
+        return [.. heading, .. site.SubjectsOf(selection, Language, Near)];
     }
 
     /// <summary>The title of a selection, such as "Felles saker: KBT og VÅRRES, håp".</summary>
     public string TitleOf(NamedFeed feed, ImmutableArray<string> selected)
     {
-        string[] parts = feed.Feed == FeedId.All && !selected.IsEmpty ? [.. selected] : [.. selected.Prepend(TitleOf(feed)).Distinct()];
+        var omitsFeedTitle = feed.Feed == FeedId.All && !selected.IsEmpty;
+        string[] parts = omitsFeedTitle ? [.. selected] : [.. selected.Prepend(TitleOf(feed)).Distinct()];
         return parts.Length == 1 ? parts[0] : $"{parts[0]}: {string.Join(", ", parts[1..])}";
     }
 

@@ -43,16 +43,16 @@ internal sealed class FeedXmlWriter : IDisposable
         params (string Name, string? Value)[] attributes
     )
     {
-        foreach (var (prefix, of) in prefixes)
+        foreach (var (prefix, namespaceUri) in prefixes)
         {
-            spaces[prefix] = of;
+            spaces[prefix] = namespaceUri;
         }
 
         spaces[""] = space ?? "";
         Begin(name);
-        foreach (var (prefix, of) in prefixes)
+        foreach (var (prefix, namespaceUri) in prefixes)
         {
-            xml.WriteAttributeString("xmlns", prefix, null, of);
+            xml.WriteAttributeString("xmlns", prefix, null, namespaceUri);
         }
 
         foreach (var (attribute, value) in attributes)

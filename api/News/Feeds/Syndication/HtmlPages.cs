@@ -40,7 +40,7 @@ internal static class HtmlPages
     /// <summary>The page that explains how to follow the news: everything in one address first, and the many other lists last.</summary>
     public static byte[] Of(IReadOnlyList<NamedFeed> feeds, FeedAddresses addresses, FeedWords words)
     {
-        var says = FollowingWords.In(words.Language);
+        var followingWords = FollowingWords.In(words.Language);
         var alternates = Alternates(words.All, format => addresses.Of(NetworkBackend.Feeds.FeedId.All, format));
         var site = SiteWords.In(words.Language);
         SiteLinks links = new(site.Prefix);
@@ -48,38 +48,38 @@ internal static class HtmlPages
         var subscription = HtmlEncode($"webcal://{addresses.Site.Split("://")[^1]}{calendar}");
         var address = HtmlEncode(addresses.Of(NetworkBackend.Feeds.FeedId.All, FeedFormat.Rss) + links.LanguageQuery);
         var opml = $"{HtmlEncode(addresses.Site)}/feeds.opml";
-        var centres = List(says.Centres, feeds.Where(it => it.Feed.Centre is not null), addresses, words);
-        var networks = List(says.Networks, feeds.Where(it => it.Feed.Network is not null), addresses, words);
+        var centres = List(followingWords.Centres, feeds.Where(it => it.Feed.Centre is not null), addresses, words);
+        var networks = List(followingWords.Networks, feeds.Where(it => it.Feed.Network is not null), addresses, words);
         var topics = List(
-            says.Topics,
+            followingWords.Topics,
             feeds.Where(it => it.Feed.Centre is null && it.Feed.Network is null),
             addresses,
             words
         );
         return Page(
             words.Language,
-            says.Title,
+            followingWords.Title,
             alternates,
             $"""
-            <h1>{says.Title}</h1>
-            <p>{says.Lead}</p>
-            <h2>{says.Reader}</h2>
-            <p>{says.WhatIsAReader}</p>
+            <h1>{followingWords.Title}</h1>
+            <p>{followingWords.Lead}</p>
+            <h2>{followingWords.Reader}</h2>
+            <p>{followingWords.WhatIsAReader}</p>
             <ol class="steps">
-            <li>{says.GetOne}</li>
-            <li><label for="adresse">{says.CopyThis}</label><input id="adresse" readonly value="{address}"></li>
-            <li>{says.PasteIt}</li>
+            <li>{followingWords.GetOne}</li>
+            <li><label for="adresse">{followingWords.CopyThis}</label><input id="adresse" readonly value="{address}"></li>
+            <li>{followingWords.PasteIt}</li>
             </ol>
-            <h2>{says.Calendar}</h2>
-            <p>{says.CalendarText}</p>
+            <h2>{followingWords.Calendar}</h2>
+            <p>{followingWords.CalendarText}</p>
             <p><a class="button quiet" href="{subscription}">{site.Subscribe}</a></p>
             <p class="small">{site.SubscriptionMeans}
             <a type="text/calendar" href="{calendar}">{site.DownloadCalendarFile}</a>. {site.FileIsNotUpdated}</p>
             <p class="small">{site.SubscribeOnComputer} <code>{HtmlEncode(addresses.Site + calendar)}</code></p>
-            <h2>{says.Email}</h2>
-            <p>{says.EmailText} <a href="{links.Centres}">{says.EmailLink}</a></p>
-            <details><summary>{says.Less}</summary>
-            {centres}{topics}{networks}<p><a type="text/x-opml" href="{opml}">{says.AllInOneFile}</a></p>
+            <h2>{followingWords.Email}</h2>
+            <p>{followingWords.EmailText} <a href="{links.Centres}">{followingWords.EmailLink}</a></p>
+            <details><summary>{followingWords.Less}</summary>
+            {centres}{topics}{networks}<p><a type="text/x-opml" href="{opml}">{followingWords.AllInOneFile}</a></p>
             </details>
 
             """

@@ -16,14 +16,18 @@ internal static class ContactRemovals
         new(isSeatOnly ? SeatLinkEnded : LinksEnded, id.Value);
 
     /// <summary>The steps of a correction that has ended the links.</summary>
-    public static IEnumerable<Removal> OfCorrection(RegistrationId id, RegistrantDetails was, RegistrantDetails now)
+    public static IEnumerable<Removal> OfCorrection(
+        RegistrationId id,
+        RegistrantDetails was,
+        RegistrantDetails corrected
+    )
     {
-        if (was.Email is not null && Contact.HasOtherAddress(was, now))
+        if (was.Email is not null && Contact.HasOtherAddress(was, corrected))
         {
             yield return new(EmailCorrected, id.Value);
         }
 
-        if (Contact.HasOtherNumber(was, now))
+        if (Contact.HasOtherNumber(was, corrected))
         {
             yield return new(PhoneCorrected, id.Value);
         }

@@ -25,7 +25,7 @@ internal sealed record StoredLink(PersonId? Person, string Salt);
 /// <param name="Mailed">The one that e-mails have: the seat link if the address was changed by somebody who may not read the details.</param>
 internal sealed record StoredLinks(StoredLink Own, StoredLink Seat, LinkKind Mailed)
 {
-    public static StoredLinks None { get; } = new(new(null, ""), new(null, ""), LinkKind.Own);
+    public static StoredLinks None { get; } = new(new StoredLink(null, ""), new StoredLink(null, ""), LinkKind.Own);
 
     public StoredLink this[LinkKind kind] => kind == LinkKind.Own ? Own : Seat;
 }

@@ -39,7 +39,8 @@ internal sealed class CertificateIssuer(
     {
         var (who, hidden) = await lookup.ForSeat(by, id, cancellation);
         var state = activity.State;
-        if ((hidden ?? state.CannotCertify(id)) is { } refusal)
+        var refusal = hidden ?? state.CannotCertify(id);
+        if (refusal is not null)
         {
             return refusal;
         }

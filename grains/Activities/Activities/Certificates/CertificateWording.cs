@@ -55,6 +55,6 @@ internal sealed class CertificateWording(string language)
     }
 
     /// <summary>The sentence that confirms attendance, from the person and the activity's title.</summary>
-    public string TookPart(string who, string what) =>
-        _say[$"{who} deltok på «{what}».", $"{who} took part in “{what}”."];
+    public string TookPart(string who, string title) =>
+        _say[$"{who} deltok på «{title}».", $"{who} took part in “{title}”."];
 }

@@ -76,7 +76,8 @@ internal sealed class ResentEntries(
             return null;
         }
 
-        if ((active ?? earlier.FirstOrDefault()) is not { } registration)
+        var registration = active ?? earlier.FirstOrDefault();
+        if (registration is null)
         {
             return await MatchErased(command.By, person, sent, seats, cancellation);
         }
@@ -139,8 +140,8 @@ internal sealed class ResentEntries(
     )
     {
         var before = who.Sent;
-        var now = registrants.Sent(sent).After(before, sent);
-        if (before == now)
+        var after = registrants.Sent(sent).After(before, sent);
+        if (before == after)
         {
             return activity.Durable.AlreadyThere(registration, who);
         }
@@ -151,18 +152,18 @@ internal sealed class ResentEntries(
         }
 
         // The seats first: if they are refused, the same row is corrected next time.
-        if (await CorrectSeat(command, registration, before, now, sent, cancellation) is { } refusal)
+        if (await CorrectSeat(command, registration, before, after, sent, cancellation) is { } refusal)
         {
             return activity.Durable.Refused(refusal, activity.State.Seats.Find(registration.Id)!, who);
         }
 
-        var newOrganisation = before?.Organisation == now.Organisation ? null : sent.Organisation;
+        var newOrganisation = before?.Organisation == after.Organisation ? null : sent.Organisation;
         var corrected = who with
         {
-            Details = DetailsEdits.Apply(who.Details!, DetailsEdits.ChangedSince(before, now, sent.Details!)),
+            Details = DetailsEdits.Apply(who.Details!, DetailsEdits.ChangedSince(before, after, sent.Details!)),
             Organisation = newOrganisation ?? who.Organisation,
         };
-        var remember = Registrants.Resent(registration.Id, corrected.Organisation, now);
+        var remember = Registrants.Resent(registration.Id, corrected.Organisation, after);
         var outcome = await links.Store(command, new(who, corrected, [remember]), cancellation);
         return outcome.Select(it => it with { WasThere = true });
     }
@@ -171,7 +172,7 @@ internal sealed class ResentEntries(
         Command command,
         Registration registration,
         SentParticipant? before,
-        SentParticipant now,
+        SentParticipant after,
         NewRegistration sent,
         CancellationToken cancellation
     )
@@ -182,18 +183,18 @@ internal sealed class ResentEntries(
             return null;
         }
 
-        if (before.ShareOf != now.ShareOf && registration.ShareOf != sent.ShareOf)
+        if (before.ShareOf != after.ShareOf && registration.ShareOf != sent.ShareOf)
         {
             return ActivityRefusals.AlreadyRegistered;
         }
 
         Refusal? refusal = null;
-        if (before.Mode != now.Mode)
+        if (before.Mode != after.Mode)
         {
             refusal = await RecordStep("mode", it => it.Choose(registration.Id, sent.Mode, activity.Now));
         }
 
-        if (refusal is null && before.Party != now.Party)
+        if (refusal is null && before.Party != after.Party)
         {
             refusal = await RecordStep("party", it => it.Resize(registration.Id, sent.Party, activity.Now));
         }

@@ -40,7 +40,8 @@ internal sealed class Registrar(
     )
     {
         var by = command.By;
-        if ((registration.Person ?? by.Person) is not { } person)
+        var registrant = registration.Person ?? by.Person;
+        if (registrant is not { } person)
         {
             return activity.AccessOf(by).ForOwn!;
         }

@@ -9,7 +9,7 @@ internal sealed record SeatAllocation(Seats Seats, ImmutableArray<Registration> 
 {
     public static SeatAllocation Nothing(Seats seats) => new(seats, []);
 
-    public SeatAllocation Put(Registration now) => new(Seats.Put(now), Changed.Add(now));
+    public SeatAllocation Put(Registration updated) => new(Seats.Put(updated), Changed.Add(updated));
 }
 
 /// <summary>

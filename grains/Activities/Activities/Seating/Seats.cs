@@ -92,23 +92,26 @@ internal sealed record Seats
         };
 
     /// <summary>Adds or replaces a registration.</summary>
-    public Seats Put(Registration now)
+    public Seats Put(Registration updated)
     {
-        var before = Find(now.Id);
+        var before = Find(updated.Id);
         var without = before is null ? this : this with { Ending = Without(before), Forgetting = Remembered(before) };
-        return (IsWhereItWas(before, now) ? without : without.Seated(before, now)) with
+        return (IsWhereItWas(before, updated) ? without : without.Seated(before, updated)) with
         {
-            All = (before is null || before.Order == now.Order ? All : All.Remove(before.Order)).SetItem(
-                now.Order,
-                now
+            All = (before is null || before.Order == updated.Order ? All : All.Remove(before.Order)).SetItem(
+                updated.Order,
+                updated
             ),
-            Orders = Orders.SetItem(now.Id, now.Order),
-            NextOrder = Math.Max(NextOrder, now.Order + 1),
-            Repeats = (now.RepeatOf ?? now.DuplicateOf) is null
-                ? Repeats
-                : (before is null ? Repeats : Repeats.Remove(before.Order)).Add(now.Order),
-            Ending = EndOf(now) is { } at ? without.Ending.Add((at, now.Order)) : without.Ending,
-            Forgetting = now.ForgetAt is { } last ? without.Forgetting.Add((last, now.Order)) : without.Forgetting,
+            Orders = Orders.SetItem(updated.Id, updated.Order),
+            NextOrder = Math.Max(NextOrder, updated.Order + 1),
+            Repeats =
+                updated.RepeatOf is null && updated.DuplicateOf is null
+                    ? Repeats
+                    : (before is null ? Repeats : Repeats.Remove(before.Order)).Add(updated.Order),
+            Ending = EndOf(updated) is { } at ? without.Ending.Add((at, updated.Order)) : without.Ending,
+            Forgetting = updated.ForgetAt is { } last
+                ? without.Forgetting.Add((last, updated.Order))
+                : without.Forgetting,
         };
     }
 
@@ -121,7 +124,10 @@ internal sealed record Seats
             All = all,
             Orders = all.Values.ToImmutableDictionary(it => it.Id, it => it.Order),
             NextOrder = all.IsEmpty ? 1 : all.Keys.Last() + 1,
-            Repeats = [.. all.Values.Where(it => (it.RepeatOf ?? it.DuplicateOf) is not null).Select(it => it.Order)],
+            Repeats =
+            [
+                .. all.Values.Where(it => it.RepeatOf is not null || it.DuplicateOf is not null).Select(it => it.Order),
+            ],
             Ending = [.. all.Values.Where(it => EndOf(it) is not null).Select(it => (EndOf(it)!.Value, it.Order))],
             Forgetting =
             [
@@ -140,22 +146,24 @@ internal sealed record Seats
     }
 
     /// <summary>True if no pool changes. Such a registration keeps its position on the waiting list, and the number of times that it was skipped.</summary>
-    private static bool IsWhereItWas(Registration? before, Registration now) =>
+    private static bool IsWhereItWas(Registration? before, Registration updated) =>
         before is not null
         && (before.Mode, before.Order, before.State, before.Party, before.ShareOf, before.RepeatOf)
-            == (now.Mode, now.Order, now.State, now.Party, now.ShareOf, now.RepeatOf);
+            == (updated.Mode, updated.Order, updated.State, updated.Party, updated.ShareOf, updated.RepeatOf);
 
     /// <summary>Moves a registration between the pools, or within one.</summary>
-    private Seats Seated(Registration? before, Registration now)
+    private Seats Seated(Registration? before, Registration updated)
     {
         var without = before is null ? this : In(before.Mode, pool => pool.Leave(before));
-        var there = without.Of(now.Mode);
-        return without.In(now.Mode, pool => Takes(before, now) ? pool.Enter(now).Passed(now, there!) : pool.Enter(now));
+        var there = without.Of(updated.Mode);
+        return without.In(updated.Mode, pool =>
+            Takes(before, updated) ? pool.Enter(updated).Passed(updated, there!) : pool.Enter(updated)
+        );
     }
 
     /// <summary>True if the registration had no seat in this mode before.</summary>
-    private static bool Takes(Registration? before, Registration now) =>
-        now.HoldsSeats && !(before is { HoldsSeats: true } && before.Mode == now.Mode);
+    private static bool Takes(Registration? before, Registration updated) =>
+        updated.HoldsSeats && !(before is { HoldsSeats: true } && before.Mode == updated.Mode);
 
     private static DateTimeOffset? EndOf(Registration registration) =>
         registration switch

@@ -24,12 +24,12 @@ internal sealed class ArchivedEntries(
         CancellationToken cancellation
     )
     {
-        var now = await Now(feed, changes, cancellation);
+        var currentRows = await Now(feed, changes, cancellation);
         var shown = ImmutableArray.CreateBuilder<SyndicatedEntry>();
         List<(UpdateId Update, DateTimeOffset When)> gone = [];
         foreach (var change in changes)
         {
-            var row = now.GetValueOrDefault(change.Update);
+            var row = currentRows.GetValueOrDefault(change.Update);
             if (change.IsGone || !row.IsThere)
             {
                 gone.Add((change.Update, !change.IsGone && row.IsGone ? row.At!.Value : change.At));

@@ -54,7 +54,7 @@ internal sealed class SyndicationQueries(
 
         var cleared = await history.Cleared(feed, number, cancellation);
         var (shown, gone) = await archived.Show(feed, part.Changes, cancellation);
-        return new(new(number, cleared), part.At, shown, gone, await Link(feed, number - 1, cancellation));
+        return new(new ArchiveLink(number, cleared), part.At, shown, gone, await Link(feed, number - 1, cancellation));
     }
 
     public async Task<SyndicatedEntry?> Entry(UpdateId update, CancellationToken cancellation) =>

@@ -114,7 +114,7 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
             .Chunk(3)
             .ToLookup(it => it[0].StartsWith(UpdateLabels.Former, StringComparison.Ordinal));
         HeldLabel[] ofNews = row.TextOrNull("activity") is null ? [new(NewsLabel.NoActivity, joined)] : [];
-        return new(new(row.Text("id")), place, published, joined)
+        return new(new UpdateId(row.Text("id")), place, published, joined)
         {
             Labels =
             [

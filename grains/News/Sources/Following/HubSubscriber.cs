@@ -31,7 +31,7 @@ internal sealed class HubSubscriber(OutboundOptions options, CheckedConnections 
                 return;
             }
 
-            Uri hub = new(new(offer.Hub), location);
+            Uri hub = new(new Uri(offer.Hub), location);
             if (PublicAddresses.IsOfAWebServer(hub))
             {
                 using var moved = await Post(hub, offer, callback, secret, within.Token);

@@ -105,8 +105,8 @@ internal static partial class DuplicateRules
     {
         string[] words = [.. Fingerprint.Words(title)];
         string[] saying = [.. words.Where(it => !small.Contains(it))];
-        var said = Fingerprint.Words(other.Whole).ToHashSet(StringComparer.Ordinal);
-        return (saying.Length > 0 ? saying : words).All(said.Contains);
+        var otherWords = Fingerprint.Words(other.Whole).ToHashSet(StringComparer.Ordinal);
+        return (saying.Length > 0 ? saying : words).All(otherWords.Contains);
     }
 
     private static bool Has(ImmutableArray<string> keys, string beginning) =>

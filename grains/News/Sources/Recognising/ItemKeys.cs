@@ -97,14 +97,14 @@ internal static partial class ItemKeys
     private static ImmutableArray<ItemKey> Of(CleanItem item, string scope, bool hasId, string? address)
     {
         var post = PostOf(item.Link) ?? PostOf(item.Id);
-        var said = Said(item);
+        var wording = Said(item);
         var guid = hasId && !IsMinted(item.Id!) ? $"{scope}\n{item.Id}" : null;
         var isNamed = guid is not null && !IsMinted(item.Link ?? ""); // a program that invents URLs derives ids from them
         var hasNoOtherKey = post is null && guid is null && address is null;
-        var text = said.Length switch
+        var text = wording.Length switch
         {
-            >= ShortestText => said,
-            _ when hasNoOtherKey => $"{said}\n{item.Published:O}\n{string.Join('\n', item.Pictures)}",
+            >= ShortestText => wording,
+            _ when hasNoOtherKey => $"{wording}\n{item.Published:O}\n{string.Join('\n', item.Pictures)}",
             _ => null,
         };
         return
@@ -115,7 +115,9 @@ internal static partial class ItemKeys
             .. Key(KeyKind.Address, address),
             .. Key(
                 KeyKind.Said,
-                isNamed || said.Length == 0 ? null : $"{Fingerprint.Normal(item.Title)}\n{said}\n{item.Published:O}"
+                isNamed || wording.Length == 0
+                    ? null
+                    : $"{Fingerprint.Normal(item.Title)}\n{wording}\n{item.Published:O}"
             ),
             .. Key(KeyKind.Text, text),
         ];

@@ -35,8 +35,8 @@ internal sealed class OfficeInlines(OfficeLinks links)
             _ => [],
         };
 
-    private static Run Run(OpenXmlElement what, ImmutableHashSet<Mark> marks, string? style) =>
-        style is null && marks.IsEmpty ? new Run(what) : new Run(Properties(marks, style), what);
+    private static Run Run(OpenXmlElement content, ImmutableHashSet<Mark> marks, string? style) =>
+        style is null && marks.IsEmpty ? new Run(content) : new Run(Properties(marks, style), content);
 
     /// <summary>The properties in the order required by the schema.</summary>
     private static RunProperties Properties(ImmutableHashSet<Mark> marks, string? style)

@@ -27,8 +27,8 @@ internal static partial class ReadItems
         Digest.Of($"{item.Digest}\n{language}", DigestLength) + SaidBy(item);
 
     /// <summary>True if the item is the same as at the last poll.</summary>
-    public static bool IsAsBefore(string? before, string now) =>
-        before is not null && before.AsSpan(0, DigestLength).SequenceEqual(now.AsSpan(0, DigestLength));
+    public static bool IsAsBefore(string? before, string current) =>
+        before is not null && before.AsSpan(0, DigestLength).SequenceEqual(current.AsSpan(0, DigestLength));
 
     /// <summary>
     /// Finds items that have new keys and are otherwise unchanged: some programs generate new ids each time, and sites move. An item without a date is only

@@ -74,7 +74,7 @@ public class ErasingFromPostgresFiles
             await using NpgsqlCommand begin = new("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1", report);
             await begin.ExecuteNonQueryAsync();
             await storage.Run("UPDATE person SET name = NULL");
-            tables.Due();
+            tables.RequestPurge();
 
             Assert.False(await tables.RunIfDue(night, default));
             Assert.True(await Backlog(storage) is { Waiting: 1, Oldest: not null, IsOverdue: false });

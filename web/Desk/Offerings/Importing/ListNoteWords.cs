@@ -56,8 +56,8 @@ internal static class ListNoteWords
                     "This is outside the table, and is not used:"],
                     table.Outside.Union(file?.Around ?? []).Select(words.Quoted), ""),
             ];
-            var said = notes.Where(it => it.Named.Any()).Select(it => $"{it.Start} {words.Several([.. it.Named])}.{it.End}");
-            return !unseen.HasRules ? said : said.Prepend(words[
+            var sentences = notes.Where(it => it.Named.Any()).Select(it => $"{it.Start} {words.Several([.. it.Named])}.{it.End}");
+            return !unseen.HasRules ? sentences : sentences.Prepend(words[
                 "Arket har en regel som stryker over tekst (betinget formatering). Vi ser ikke hvor. Kryss av for «Ikke ta med» ved det som er overstrøket.",
                 "Arket har ein regel som stryk over tekst (vilkårsformatering). Vi ser ikkje kvar. Kryss av for «Ikkje ta med» ved det som er overstroke.",
                 "The sheet has a rule that strikes through text (conditional formatting). We cannot see where. Tick "

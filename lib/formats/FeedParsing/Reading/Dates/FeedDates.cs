@@ -185,7 +185,7 @@ internal static partial class FeedDates
         local += clock?.Time ?? TimeSpan.Zero;
         if (Zones.Offset(zone, local) is { } offset)
         {
-            return new(new(local - offset, TimeSpan.Zero), clock is null);
+            return new(new DateTimeOffset(local - offset, TimeSpan.Zero), clock is null);
         }
 
         if (FeedLanguages.IsOfNorway(language))
@@ -193,7 +193,7 @@ internal static partial class FeedDates
             return new(Oslo.InstantAt(local), clock is null);
         }
 
-        return new(new(local, TimeSpan.Zero), clock is null);
+        return new(new DateTimeOffset(local, TimeSpan.Zero), clock is null);
     }
 
     private static int? Number(Match match, string group) =>

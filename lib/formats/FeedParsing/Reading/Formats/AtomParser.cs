@@ -103,9 +103,9 @@ internal static class AtomParser
     /// <summary>The authors of the entry, otherwise of the feed that it was copied from, otherwise of this feed (4.2.1).</summary>
     private static string?[] People(Element entry, string space)
     {
-        foreach (var of in (Element?[])[entry, entry.First(space, "source"), entry.Parent])
+        foreach (var element in (Element?[])[entry, entry.First(space, "source"), entry.Parent])
         {
-            string?[] names = [.. (of?.All(space, "author") ?? []).Select(it => it.TextOf(space, "name"))];
+            string?[] names = [.. (element?.All(space, "author") ?? []).Select(it => it.TextOf(space, "name"))];
             if (names.Length > 0)
             {
                 return names;

@@ -124,10 +124,10 @@ internal static class JsonFeedParser
         };
     }
 
-    private static ImmutableArray<string?> People(JsonElement of) =>
+    private static ImmutableArray<string?> People(JsonElement element) =>
         [
-            .. of.Listed("authors").Select(it => it.Text("name")),
-            .. of.Property("author") is { ValueKind: JsonValueKind.Object } one ? new[] { one.Text("name") } : [],
+            .. element.Listed("authors").Select(it => it.Text("name")),
+            .. element.Property("author") is { ValueKind: JsonValueKind.Object } one ? new[] { one.Text("name") } : [],
         ];
 
     private static ImmutableArray<FeedMedia> Media(JsonElement item, Reading reading)
@@ -163,16 +163,16 @@ internal static class JsonFeedParser
         return new(address, type, length, isImage, FeedHeading.OneLine(json.Text("title")), duration);
     }
 
-    private static JsonElement? Property(this JsonElement of, string name) =>
-        of.ValueKind == JsonValueKind.Object
-        && of.TryGetProperty(name, out var value)
+    private static JsonElement? Property(this JsonElement element, string name) =>
+        element.ValueKind == JsonValueKind.Object
+        && element.TryGetProperty(name, out var value)
         && value.ValueKind != JsonValueKind.Null
             ? value
             : null;
 
     /// <summary>A text, or a number as text, because some feeds have numeric ids.</summary>
-    private static string? Text(this JsonElement of, string name) =>
-        of.Property(name) switch
+    private static string? Text(this JsonElement element, string name) =>
+        element.Property(name) switch
         {
             { ValueKind: JsonValueKind.String } json => Decoded(json) is { } text && !string.IsNullOrWhiteSpace(text)
                 ? text
@@ -181,13 +181,13 @@ internal static class JsonFeedParser
             _ => null,
         };
 
-    private static IEnumerable<JsonElement> Listed(this JsonElement of, string name) =>
-        of.Property(name) is { ValueKind: JsonValueKind.Array } list
+    private static IEnumerable<JsonElement> Listed(this JsonElement element, string name) =>
+        element.Property(name) is { ValueKind: JsonValueKind.Array } list
             ? list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.Object)
             : [];
 
-    private static IEnumerable<string?> Strings(this JsonElement of, string name) =>
-        of.Property(name) is { ValueKind: JsonValueKind.Array } list
+    private static IEnumerable<string?> Strings(this JsonElement element, string name) =>
+        element.Property(name) is { ValueKind: JsonValueKind.Array } list
             ? list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.String).Select(Decoded)
             : [];
 

@@ -21,7 +21,8 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
     {
         while (_at < text.Length)
         {
-            if ((text[_at] == '<' ? Tag() : Characters()) is { } token)
+            var next = text[_at] == '<' ? Tag() : Characters();
+            if (next is { } token)
             {
                 return token;
             }
@@ -269,8 +270,8 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
         _at = text.Length;
     }
 
-    private int IndexOf(string what, int from) =>
-        text.IndexOf(what, from, StringComparison.Ordinal) is >= 0 and var found ? found : text.Length;
+    private int IndexOf(string sought, int from) =>
+        text.IndexOf(sought, from, StringComparison.Ordinal) is >= 0 and var found ? found : text.Length;
 
     private static bool IsNameStart(char c) => char.IsLetter(c) || c is '_' or ':';
 }
