@@ -37,12 +37,12 @@ internal static partial class GrainServices
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, VersionCheckFilter>());
         services.AddPlacementDirector<OldestSiloPlacement, OldestSiloDirector>();
         AddSingletons(services);
-        AddScoped(services);
-        AddErasable(services);
+        AddAllScoped(services);
+        AddAllErasable(services);
         AddExports(services);
         AddConcepts(services);
-        AddRemovals(services);
-        AddEditedTexts(services);
+        AddAllRemovals(services);
+        AddAllEditedTexts(services);
         return services;
     }
 
@@ -50,10 +50,10 @@ internal static partial class GrainServices
     private static partial void AddSingletons(IServiceCollection services);
 
     [ForEachImplementation(typeof(IScoped), nameof(AddScoped))]
-    private static partial void AddScoped(IServiceCollection services);
+    private static partial void AddAllScoped(IServiceCollection services);
 
     [ForEachImplementation(typeof(IErasableDetails), nameof(AddErasable))]
-    private static partial void AddErasable(IServiceCollection services);
+    private static partial void AddAllErasable(IServiceCollection services);
 
     [ForEachImplementation(typeof(IExported<>), nameof(AddExport))]
     private static partial void AddExports(IServiceCollection services);
@@ -62,10 +62,10 @@ internal static partial class GrainServices
     private static partial void AddConcepts(IServiceCollection services);
 
     [ForEachImplementation(typeof(IRemovals<,>), nameof(AddRemovals))]
-    private static partial void AddRemovals(IServiceCollection services);
+    private static partial void AddAllRemovals(IServiceCollection services);
 
     [ForEachImplementation(typeof(IEditedTexts<,>), nameof(AddEditedTexts))]
-    private static partial void AddEditedTexts(IServiceCollection services);
+    private static partial void AddAllEditedTexts(IServiceCollection services);
 
     private static void AddRemovals<T, TState, TEvent>(IServiceCollection services)
         where T : class, IRemovals<TState, TEvent> => services.AddSingleton<IRemovals<TState, TEvent>, T>();

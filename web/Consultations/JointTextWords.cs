@@ -83,18 +83,18 @@ internal static class JointTextWords
         /// <summary>The deadline, and the time of an oral hearing, without a final full stop.</summary>
         public string DatesOf(ConsultationView text, SiteContext at)
         {
-            var kind = words.Of(text.Profile.Kind);
+            var kindName = words.Of(text.Profile.Kind);
             var deadline = NorwegianDates.Deadline(text.Deadline, words, at.Now);
             var notes = text.Profile.NotesDue is { } due ? $". {words.DeadlineForNotes}: {NorwegianDates.Deadline(due, words, at.Now)}" : "";
-            var held = text.Profile.HeldAt is { } time ? $"{kind} {NorwegianDates.DayAndTime(time, words, at.Now)}" : kind;
+            var kindAndTime = text.Profile.HeldAt is { } time ? $"{kindName} {NorwegianDates.DayAndTime(time, words, at.Now)}" : kindName;
             var isSubmitted = text.Response == ResponseState.Submitted;
             return text.Profile.Kind switch
             {
                 _ when text.Profile.IsCancelled => words.HearingIsCancelled,
-                JointTextKind.OpEd when isSubmitted => kind,
-                JointTextKind.OpEd => $"{kind}, {words["helst ferdig", "helst ferdig", "to be ready by"]} {deadline}",
-                JointTextKind.OralHearing when text.Deadline == text.Profile.HeldAt => $"{held}{notes}",
-                JointTextKind.OralHearing => $"{held}. {words.DeadlineToTakePart}: {deadline}{notes}",
+                JointTextKind.OpEd when isSubmitted => kindName,
+                JointTextKind.OpEd => $"{kindName}, {words["helst ferdig", "helst ferdig", "to be ready by"]} {deadline}",
+                JointTextKind.OralHearing when text.Deadline == text.Profile.HeldAt => $"{kindAndTime}{notes}",
+                JointTextKind.OralHearing => $"{kindAndTime}. {words.DeadlineToTakePart}: {deadline}{notes}",
                 _ => $"{words.Deadline} {deadline}",
             };
         }

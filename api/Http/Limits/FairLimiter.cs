@@ -30,6 +30,7 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
     /// <summary>Waits for a slot, which is released when disposed; null if the queue or the wait was too long.</summary>
     public Task<IDisposable?> Enter(HttpContext http)
     {
+        // A request that waits here does not keep its general request slot.
         http.Features.Get<RequestSlot>()?.Leave();
         return Enter(RateLimits.Of(http, http.Caller()), http.RequestAborted);
     }
@@ -104,29 +105,29 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
 
     private sealed class Turn(FairLimiter limiter, ClientKey client, ClientQueue queue) : IDisposable
     {
-        private bool isFirstOfOwn;
-        private bool isFirstOfAll;
+        private bool holdsClientTurn;
+        private bool holdsSharedSlot;
 
         public async Task<bool> Wait(CancellationToken aborted)
         {
-            isFirstOfOwn = await queue.Turns.WaitAsync(limiter.Longest, aborted);
-            if (!isFirstOfOwn)
+            holdsClientTurn = await queue.Turns.WaitAsync(limiter.Longest, aborted);
+            if (!holdsClientTurn)
             {
                 return false;
             }
 
-            isFirstOfAll = await limiter.all.WaitAsync(limiter.Longest, aborted);
-            return isFirstOfAll;
+            holdsSharedSlot = await limiter.all.WaitAsync(limiter.Longest, aborted);
+            return holdsSharedSlot;
         }
 
         public void Dispose()
         {
-            if (isFirstOfAll)
+            if (holdsSharedSlot)
             {
                 limiter.all.Release();
             }
 
-            if (isFirstOfOwn)
+            if (holdsClientTurn)
             {
                 queue.Turns.Release();
             }

@@ -21,8 +21,8 @@ internal static class ErrorPage
         string Language,
         Text Missing,
         Text Gone,
-        Text Wrong,
-        Text Closed,
+        Text BadRequest,
+        Text Forbidden,
         Text Large,
         Text Busy,
         Text Full,
@@ -31,7 +31,7 @@ internal static class ErrorPage
         string Centres,
         string Call,
         string Search,
-        string Onward,
+        string ToFrontPage,
         string Help
     );
 
@@ -42,11 +42,11 @@ internal static class ErrorPage
             "Adressen kan være skrevet feil, eller siden kan være flyttet eller fjernet."
         ),
         Gone: new("Siden er fjernet", "Det som sto her, er trukket tilbake eller fjernet."),
-        Wrong: new(
+        BadRequest: new(
             "Adressen stemmer ikke",
             "Noe i adressen er skrevet slik at vi ikke forstår den. Prøv uten det som står etter spørsmålstegnet."
         ),
-        Closed: new("Du har ikke tilgang", "Denne siden er bare for dem som har tilgang."),
+        Forbidden: new("Du har ikke tilgang", "Denne siden er bare for dem som har tilgang."),
         Large: new("Filen er for stor", "Et bilde kan ha 15 MB. Gå tilbake, og velg et mindre."),
         Busy: new("Prøv igjen om litt", "Vi kan ikke vise siden akkurat nå."),
         Full: new("Serveren er full", "Ingenting ble lagret. Si fra til den som drifter, eller ring senteret."),
@@ -55,7 +55,7 @@ internal static class ErrorPage
         Centres: "/sentre",
         Call: "Finner du ikke fram? Ring et senter.",
         Search: "Søk",
-        Onward: "Til forsiden",
+        ToFrontPage: "Til forsiden",
         Help: "Si dette hvis du ber om hjelp:"
     );
 
@@ -63,11 +63,11 @@ internal static class ErrorPage
         Language: "nn",
         Missing: new("Sida finst ikkje", "Adressa kan vere skriven feil, eller sida kan vere flytta eller fjerna."),
         Gone: new("Sida er fjerna", "Det som stod her, er trekt tilbake eller fjerna."),
-        Wrong: new(
+        BadRequest: new(
             "Adressa stemmer ikkje",
             "Noko i adressa er skrive slik at vi ikkje forstår ho. Prøv utan det som står etter spørjeteiknet."
         ),
-        Closed: new("Du har ikkje tilgang", "Denne sida er berre for dei som har tilgang."),
+        Forbidden: new("Du har ikkje tilgang", "Denne sida er berre for dei som har tilgang."),
         Large: new("Fila er for stor", "Eit bilde kan ha 15 MB. Gå tilbake, og vel eit mindre."),
         Busy: new("Prøv igjen om litt", "Vi kan ikkje vise sida akkurat no."),
         Full: new("Serveren er full", "Ingenting vart lagra. Sei frå til den som driftar, eller ring senteret."),
@@ -76,7 +76,7 @@ internal static class ErrorPage
         Centres: "/nn/sentre",
         Call: "Finn du ikkje fram? Ring eit senter.",
         Search: "Søk",
-        Onward: "Til framsida",
+        ToFrontPage: "Til framsida",
         Help: "Sei dette om du ber om hjelp:"
     );
 
@@ -84,11 +84,11 @@ internal static class ErrorPage
         Language: "en",
         Missing: new("Page not found", "The address may be misspelt, or the page may have been moved or removed."),
         Gone: new("This page has been removed", "What was here has been withdrawn or removed."),
-        Wrong: new(
+        BadRequest: new(
             "Something is wrong with the address",
             "We cannot read part of it. Try without what follows the question mark."
         ),
-        Closed: new("You do not have access", "This page is only for those who have access."),
+        Forbidden: new("You do not have access", "This page is only for those who have access."),
         Large: new("The file is too large", "A picture can have 15 MB. Go back, and choose a smaller one."),
         Busy: new("Try again in a moment", "We cannot show the page right now."),
         Full: new("The server is full", "Nothing was saved. Tell its operator, or call the centre."),
@@ -97,7 +97,7 @@ internal static class ErrorPage
         Centres: "/en/sentre",
         Call: "Cannot find your way? Ring a centre.",
         Search: "Search",
-        Onward: "To the front page",
+        ToFrontPage: "To the front page",
         Help: "Quote this when you ask for help:"
     );
 
@@ -113,28 +113,30 @@ internal static class ErrorPage
             return false;
         }
 
-        var page = 0.0;
-        var document = 0.0;
+        var htmlQuality = 0.0;
+        var jsonQuality = 0.0;
         foreach (var range in ranges)
         {
             var quality = range.Quality ?? 1;
-            page = range.MediaType.Equals("text/html", StringComparison.OrdinalIgnoreCase)
-                ? Math.Max(page, quality)
-                : page;
-            document = range.MediaType.EndsWith("json", StringComparison.OrdinalIgnoreCase)
-                ? Math.Max(document, quality)
-                : document;
+            if (range.MediaType.Equals("text/html", StringComparison.OrdinalIgnoreCase))
+            {
+                htmlQuality = Math.Max(htmlQuality, quality);
+            }
+            else if (range.MediaType.EndsWith("json", StringComparison.OrdinalIgnoreCase))
+            {
+                jsonQuality = Math.Max(jsonQuality, quality);
+            }
         }
 
-        return page > document;
+        return htmlQuality > jsonQuality;
     }
 
     /// <summary>Writes the page. The status and the headers of the problem are already set.</summary>
     public static Task Write(HttpContext http, Problem problem, string traceId)
     {
         var response = http.Response;
-        var words = In(http.Request);
-        var body = Of(problem, words, traceId);
+        var words = WordsFor(http.Request);
+        var body = Render(problem, words, traceId);
         response.Headers.ContentLanguage = words.Language;
         response.Headers.Vary = "Accept, Accept-Language";
         SecurityHeaders.WriteForSite(http);
@@ -171,18 +173,18 @@ internal static class ErrorPage
         return preferred ?? english.Language;
     }
 
-    private static byte[] Of(Problem problem, Words words, string traceId)
+    private static byte[] Render(Problem problem, Words words, string traceId)
     {
         var (title, advice) = problem.Status switch
         {
             404 => words.Missing,
             410 => words.Gone,
-            401 or 403 => words.Closed,
+            401 or 403 => words.Forbidden,
             413 => words.Large,
             503 when problem.Code == StorageException.Full => words.Full,
             408 or 429 or 503 => words.Busy,
             >= 500 => words.Failed,
-            _ => words.Wrong,
+            _ => words.BadRequest,
         };
         var site = SiteWords.In(words.Language);
         SiteLinks links = new(site.Prefix);
@@ -216,7 +218,7 @@ internal static class ErrorPage
                 </div></div>
                 <div class="band"><div class="wrap text">
                 <p><a class="more" href="{words.Centres}">{words.Call}</a></p>
-                <p><a class="more" href="{words.Front}">{words.Onward}</a></p>
+                <p><a class="more" href="{words.Front}">{words.ToFrontPage}</a></p>
                 {help}</div></div>
                 </main>
                 {PageFrame.Bottom(site, FrontIn)}</body>
@@ -229,7 +231,7 @@ internal static class ErrorPage
 
     private static string FrontIn(SiteWords words) => new SiteLinks(words.Prefix).Front;
 
-    private static Words In(HttpRequest request) =>
+    private static Words WordsFor(HttpRequest request) =>
         LanguageOf(request) switch
         {
             "nn" => nynorsk,

@@ -26,10 +26,10 @@ internal sealed class OfferingExport(
                     OfferingTexts.Whole(past.Now.Facts!, hash => texts.GetValueOrDefault(hash)),
                     past.Then.Changed,
                     OfferingCounts.Years(past.Then.Counts, Oslo.DayOf(clock.GetUtcNow())),
-                    []
+                    Counts: []
                 );
             },
-            it => it.Facts.Texts.Sum(text => text.Title.Length + text.Body.Length),
+            sizeOfTexts: it => it.Facts.Texts.Sum(text => text.Title.Length + text.Body.Length),
             cancellation
         );
 }

@@ -16,7 +16,7 @@ internal static class DiscussionRows
             AmendmentProposed { Amendment: var amendment } =>
             [
                 Insert(happened.Id, amendment),
-                .. amendment.Renews is { } old ? [Close(happened.Id, old)] : ImmutableArray<Statement>.Empty,
+                .. amendment.Renews is { } old ? [RejectIfOpen(happened.Id, old)] : ImmutableArray<Statement>.Empty,
             ],
             AmendmentAccepted accepted =>
             [
@@ -30,7 +30,7 @@ internal static class DiscussionRows
                     $"UPDATE response_amendment SET state = {"rejected"}, reason_hash = {rejected.ReasonHash} WHERE consultation = {happened.Id} AND id = {rejected.Id}"
                 ),
             ],
-            ResponseRedacted { Part: ResponsePart.Amendment } redacted => [Close(happened.Id, redacted.Number)],
+            ResponseRedacted { Part: ResponsePart.Amendment } redacted => [RejectIfOpen(happened.Id, redacted.Number)],
             Commented { Thread: null } commented =>
             [
                 Statement.Of(
@@ -41,7 +41,7 @@ internal static class DiscussionRows
             ],
             Commented commented =>
             [
-                // This update fails if the thread does not exist in this section or is resolved.
+                // This update changes nothing. It is a check that fails if the thread does not exist in this section or is resolved.
                 Statement.Of(
                     $"""
                     UPDATE response_comment SET resolved = NULL WHERE consultation = {happened.Id} AND section = {commented.Section} AND id = {commented.Thread} AND thread IS NULL AND resolved IS NULL
@@ -89,7 +89,7 @@ internal static class DiscussionRows
         );
     }
 
-    private static Statement Close(string consultation, int? amendment) =>
+    private static Statement RejectIfOpen(string consultation, int? amendment) =>
         Statement.Of(
             $"UPDATE response_amendment SET state = {"rejected"} WHERE consultation = {consultation} AND id = {amendment} AND state = {"open"}"
         );

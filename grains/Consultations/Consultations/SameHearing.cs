@@ -11,7 +11,7 @@ internal static partial class SameHearing
 
     /// <summary>
     /// The page without what differs between copies of its URL: the scheme, "www.", a final slash, the fragment and tracking parameters. Pages of the
-    /// government also have parameters for their parts.
+    /// government lose all parameters, which only select their parts.
     /// </summary>
     private static string? PageOf(string? url)
     {
@@ -23,23 +23,28 @@ internal static partial class SameHearing
         var host = uri.IdnHost.StartsWith("www.", StringComparison.Ordinal)
             ? uri.IdnHost["www.".Length..]
             : uri.IdnHost;
+        var isGovernmentPage = host == "regjeringen.no";
         var query = uri
             .Query.TrimStart('?')
             .Split('&', StringSplitOptions.RemoveEmptyEntries)
-            .Where(part => host != "regjeringen.no" && !Tracking().IsMatch(part))
+            .Where(part => !isGovernmentPage && !Tracking().IsMatch(part))
             .Order(StringComparer.Ordinal);
-        return $"{host}{(uri.IsDefaultPort ? "" : $":{uri.Port}")}{uri.AbsolutePath.TrimEnd('/')}?{string.Join('&', query)}".ToLowerInvariant();
+        var port = uri.IsDefaultPort ? "" : $":{uri.Port}";
+        var path = uri.AbsolutePath.TrimEnd('/');
+        return $"{host}{port}{path}?{string.Join('&', query)}".ToLowerInvariant();
     }
 
     /// <summary>The number of the case, without that of the document: 26/4711 for 26/4711-3.</summary>
     private static string? CaseOf(string? reference) =>
         reference is null
             ? null
-            : Document().Replace(string.Concat(reference.Where(it => !char.IsWhiteSpace(it))), "").ToLowerInvariant();
+            : DocumentNumberSuffix()
+                .Replace(string.Concat(reference.Where(it => !char.IsWhiteSpace(it))), "")
+                .ToLowerInvariant();
 
     [GeneratedRegex("^(utm_|fbclid|gclid|mc_)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Tracking();
 
     [GeneratedRegex(@"(?<=/\d+)-\d+$", RegexOptions.CultureInvariant)]
-    private static partial Regex Document();
+    private static partial Regex DocumentNumberSuffix();
 }

@@ -18,7 +18,7 @@ internal static class SignUpMail
     public const string Cancelled = "registration.cancelled";
 
     /// <summary>
-    /// Takes its place if the same person has another sign-up with the same mailbox, and is about that.
+    /// Replaces <see cref="Cancelled"/> if the same person has another sign-up with the same mailbox, and is about that sign-up.
     /// </summary>
     public const string DuplicateEnded = "registration.duplicate_ended";
 
@@ -29,9 +29,10 @@ internal static class SignUpMail
     {
         var activity = schedule.Activity;
         var now = schedule.Now;
+        var end = activity.Ends ?? activity.Starts;
         var isToCome =
             activity.State == ActivityState.Postponed
-            || (activity.Ends ?? activity.Starts) is not { } end
+            || end is null
             || end > now
             || (type == Reshaped && registration.Changed?.At > end);
         if (type is NewLink or LostLink)
@@ -87,12 +88,14 @@ internal static class SignUpMail
         var place =
             registration.Mode == AttendanceMode.Digital ? online : schedule.Next.Place.Line ?? schedule.Next.Place.Town;
         var time = activity.Starts is null ? null : MailDates.Time(schedule.Next.Starts, say);
-        var (news, lead) = What(type, schedule, registration, say);
+        var (news, lead) = NewsAndLead(type, schedule, registration, say);
 
         // Many read nothing but the line in their list of e-mails. The place is not in it, because that often names the centre.
         var what = $"{say["avtale", "appointment"]} {time}".TrimEnd();
         var appointment = registration.Mode == AttendanceMode.Digital ? $"{what}, {online}" : what;
-        var subject = news is null ? $"A{appointment[1..]}" : $"{news}: {appointment}";
+        var subject = news is null
+            ? $"{char.ToUpperInvariant(appointment[0])}{appointment[1..]}"
+            : $"{news}: {appointment}";
         if (type is Reshaped or SignedUp && ChangeHeadline.Of(schedule, say) is { } headline)
         {
             (subject, lead) = headline;
@@ -136,7 +139,7 @@ internal static class SignUpMail
         say["Beskjed fra dem som arrangerer:", "Beskjed frå dei som arrangerer:", "A message from the organisers:"];
 
     /// <summary>What happened, in a word for the subject and in the first sentence.</summary>
-    private static (string? News, string Lead) What(
+    private static (string? News, string Lead) NewsAndLead(
         string type,
         MailedSchedule schedule,
         RegistrationView registration,
@@ -288,9 +291,9 @@ internal static class SignUpMail
     {
         var activity = schedule.Activity;
         var isHalted = schedule.IsHalted;
-        if (registration.OfferExpires is { } answer)
+        if (registration.OfferExpires is { } replyBy)
         {
-            yield return $"{say["Svar innen", "Svar innan", "Please reply by"]} {MailDates.Deadline(answer, say)}.";
+            yield return $"{say["Svar innen", "Svar innan", "Please reply by"]} {MailDates.Deadline(replyBy, say)}.";
         }
 
         if (type is LostLink or NewLink && registration.State == RegistrationState.Cancelled)
@@ -311,9 +314,9 @@ internal static class SignUpMail
             ];
         }
 
-        if (type == Reshaped && registration.ChooseUntil is { } choose)
+        if (type == Reshaped && registration.ChooseUntil is { } chooseBy)
         {
-            yield return $"{say["Velg innen", "Vel innan", "Please choose by"]} {MailDates.Deadline(choose, say)}.";
+            yield return $"{say["Velg innen", "Vel innan", "Please choose by"]} {MailDates.Deadline(chooseBy, say)}.";
         }
 
         if (!isHalted && schedule.Untold.Aspects != ScheduleAspects.None)
@@ -346,17 +349,15 @@ internal static class SignUpMail
             yield return line;
         }
 
-        // Not among the first lines, either: it can name the centre.
+        // Not among the first lines: it can name the centre.
         if (type == Tomorrow && registration.Mode == AttendanceMode.Physical && activity.Welcome is { } welcome)
         {
             yield return $"\n{say["Når du kommer", "Når du kjem", "When you arrive"]}: {welcome}\n";
         }
 
         // Not among the first lines: it can name the activity.
-        if (
-            ((type == Reshaped && registration.Changed is not { HasReason: false }) || isHalted)
-            && activity.Reason is { Length: > 0 } reason
-        )
+        var mayExplainChange = type == Reshaped && registration.Changed is null or { HasReason: true };
+        if ((mayExplainChange || isHalted) && activity.Reason is { Length: > 0 } reason)
         {
             yield return $"\n{FromOrganisers(say)}\n{reason}\n";
         }

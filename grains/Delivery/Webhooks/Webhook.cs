@@ -21,6 +21,8 @@ internal sealed record Webhook
     public OrganisationId? Organisation { get; init; }
     public WebhookSettings? Settings { get; init; }
     public string Source { get; init; } = "";
+
+    /// <summary>The value from which the current secret is derived.</summary>
     public string SecretOf { get; init; } = "";
 
     /// <summary>The value from which the previous secret is derived.</summary>
@@ -105,16 +107,14 @@ internal sealed record Webhook
         }
 
         var settings = Clean(requested);
-        ImmutableArray<WebhookEvent> events =
-        [
-            .. settings == Settings ? [] : new WebhookEvent[] { new WebhookChanged(settings) },
-            .. (change.IsDisabled, State) switch
-            {
-                (true, WebhookState.Active) => new WebhookEvent[] { new WebhookDisabled(null) },
-                (false, WebhookState.Disabled) => [new WebhookEnabled()],
-                _ => [],
-            },
-        ];
+        WebhookEvent[] settingsEvents = settings == Settings ? [] : [new WebhookChanged(settings)];
+        WebhookEvent[] stateEvents = (change.IsDisabled, State) switch
+        {
+            (true, WebhookState.Active) => [new WebhookDisabled(Code: null)],
+            (false, WebhookState.Disabled) => [new WebhookEnabled()],
+            _ => [],
+        };
+        ImmutableArray<WebhookEvent> events = [.. settingsEvents, .. stateEvents];
         return events.IsEmpty ? Decision.AlreadySo : events;
     }
 

@@ -50,7 +50,7 @@ internal sealed class WebhookDefinition : IAggregateDefinition<Webhook, WebhookE
             ];
         }
 
-        return [.. Row(applied), .. Types(applied), .. Notice(applied)];
+        return [.. Row(applied), .. Subscription(applied), .. Notice(applied)];
     }
 
     /// <summary>A webhook receives the changes after its registration, or after it was enabled again.</summary>
@@ -79,20 +79,20 @@ internal sealed class WebhookDefinition : IAggregateDefinition<Webhook, WebhookE
         ];
     }
 
-    private static IEnumerable<Statement> Types(AppliedEvent<Webhook, WebhookEvent> applied)
+    private static IEnumerable<Statement> Subscription(AppliedEvent<Webhook, WebhookEvent> applied)
     {
         if (applied.Change is not (WebhookRegistered or WebhookChanged))
         {
             return [];
         }
 
+        var settings = applied.After.Settings!;
+        var types = settings.Types.IsEmpty ? [AllTypes] : settings.Types;
         return
         [
-            Statement.Of(
-                $"UPDATE webhook_row SET selection = {applied.After.Settings!.Selection} WHERE id = {applied.Id}"
-            ),
+            Statement.Of($"UPDATE webhook_row SET selection = {settings.Selection} WHERE id = {applied.Id}"),
             Statement.Of($"DELETE FROM webhook_type WHERE webhook = {applied.Id}"),
-            .. (applied.After.Settings.Types.IsEmpty ? [AllTypes] : applied.After.Settings.Types).Select(type =>
+            .. types.Select(type =>
                 Statement.Of($"INSERT INTO webhook_type (type, webhook) VALUES ({type}, {applied.Id})")
             ),
         ];

@@ -38,7 +38,8 @@ internal sealed class WordText(WordStyles styles, Func<XmlReader, string> readTa
             case "tbl":
                 Add($"{readTable(xml)}\n", default);
                 break;
-            case "del" or "moveFrom" or "Fallback" or "sdtPr": // A text box is there twice: once more for older versions of Word.
+            case "del" or "moveFrom" or "sdtPr": // Deleted text, and the settings of a field.
+            case "Fallback": // The copy of a text box for older versions of Word.
                 break;
             case "sdt":
                 ReadField(xml, look);
@@ -68,7 +69,10 @@ internal sealed class WordText(WordStyles styles, Func<XmlReader, string> readTa
             }
         }
 
-        Add(isParagraph ? "\n" : "", default);
+        if (isParagraph)
+        {
+            Add("\n", look: default);
+        }
     }
 
     /// <summary>A field of a form that nobody has filled in says "Klikk her for å skrive inn tekst".</summary>
@@ -99,8 +103,11 @@ internal sealed class WordText(WordStyles styles, Func<XmlReader, string> readTa
         if (look.IsHidden == true)
         {
             HasHiddenText |= !string.IsNullOrWhiteSpace(part);
+            return;
         }
-        else if (text.Length <= SeenTable.MostCharacters && (text.Length > 0 || !string.IsNullOrWhiteSpace(part)))
+
+        var isLeadingSpace = text.Length == 0 && string.IsNullOrWhiteSpace(part);
+        if (text.Length <= SeenTable.MostCharacters && !isLeadingSpace)
         {
             text.Append(look.IsStruck == true ? CellMarks.Struck(part) : part);
         }
