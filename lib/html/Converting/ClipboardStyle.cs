@@ -150,9 +150,10 @@ internal static partial class ClipboardStyle
     [GeneratedRegex(@"^([1-9][0-9]{0,8})\.$")]
     private static partial Regex Number();
 
-    [GeneratedRegex(@"font-weight:\s*(\w+)", RegexOptions.IgnoreCase)]
+    /// <summary>Not Word's <c>mso-bidi-font-weight</c>, which concerns only scripts such as Arabic.</summary>
+    [GeneratedRegex(@"(?<![\w-])font-weight\s*:\s*(\w+)", RegexOptions.IgnoreCase)]
     private static partial Regex Weight();
 
-    [GeneratedRegex(@"font-style:\s*italic", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(@"(?<![\w-])font-style\s*:\s*italic", RegexOptions.IgnoreCase)]
     private static partial Regex Italic();
 }

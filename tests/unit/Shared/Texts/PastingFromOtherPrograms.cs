@@ -31,6 +31,12 @@ public class PastingFromOtherPrograms
         "<b style=\"font-weight:normal\" id=\"docs-internal-guid\"><p><span style=\"font-weight:400\">Kom </span><span style=\"font-weight:700\">nå</span></p></b>",
         "Kom **nå**"
     )]
+    [InlineData("<p>Kom <b style='mso-bidi-font-weight:normal'>nå</b></p>", "Kom **nå**")]
+    [InlineData("<p>Kom <b style='mso-bidi-font-weight:\r\nnormal'><span lang=NO-BOK>nå</span></b></p>", "Kom **nå**")]
+    [InlineData("<p>Kom <i style='mso-bidi-font-style:normal'>nå</i></p>", "Kom *nå*")]
+    [InlineData("<p>Kom <span style='mso-bidi-font-weight:bold;mso-bidi-font-style:italic'>nå</span></p>", "Kom nå")]
+    [InlineData("<p>Kom <span style='mso-bidi-font-weight:normal;\nfont-weight:bold'>nå</span></p>", "Kom **nå**")]
+    [InlineData("<p>Kom <span style='color:red; FONT-STYLE: italic'>nå</span></p>", "Kom *nå*")]
     [InlineData(
         "<table><tr><th>Dag</th><th>Tid</th></tr><tr><td>Mandag</td><td>10</td></tr></table>",
         "| Dag | Tid |\n|---|---|\n| Mandag | 10 |"
