@@ -47,7 +47,7 @@ public partial class WorkingInABrowser
         }
 
         // Ten taps: the link to this form, the text, two for each file, the list of centres, two of them, and the button.
-        await Assertions.Expect(page.Locator(".who summary").First).ToBeInViewportAsync(new() { Ratio = 1 });
+        await Assertions.Expect(page.GetByText("Legg til bilde").First).ToBeInViewportAsync(new() { Ratio = 1 });
         await Assertions.Expect(page.Locator("[name=tittel-nb]")).ToBeFocusedAsync();
         await page.Keyboard.TypeAsync("Felles tur");
         await page.GetByRole(AriaRole.Textbox, new() { Name = "Tekst" }).FillAsync("Bli med.");
