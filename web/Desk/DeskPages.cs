@@ -97,7 +97,7 @@ internal sealed class DeskPages(
         }
 
         request = request with { At = request.At with { Form = form } };
-        if (await HasProvenIdentity(page, request.By, cancellation))
+        if (!page.NeedsRecentSignIn || !request.By.IsOldSession)
         {
             return await Do(page, request, cancellation);
         }
@@ -120,16 +120,6 @@ internal sealed class DeskPages(
 
     private static bool HasValidOrganisation(DeskPage page, DeskRequest request) =>
         request.At.Organisation is { } named ? request.At.Site.Names.ContainsKey(named) : !page.IsOfAnOrganisation;
-
-    private async Task<bool> HasProvenIdentity(DeskPage page, Caller by, CancellationToken cancellation)
-    {
-        if (!page.NeedsRecentSignIn || !by.IsOldSession)
-        {
-            return true;
-        }
-
-        return page.AcceptsMailedLink && await grains.MailedLinks.PermitsAnswer(by, cancellation);
-    }
 
     private async Task<DeskResponse> Refuse(DeskPage page, DeskRequest request)
     {

@@ -18,6 +18,7 @@ internal static class WaitingApiRules
         WaitingTypes.Resumed,
         WaitingTypes.Sent,
         WaitingTypes.GivenUp,
+        WaitingTypes.Decided,
         .. RestoreTaskTypes.All,
     ];
 

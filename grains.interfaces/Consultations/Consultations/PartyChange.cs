@@ -31,10 +31,27 @@ public enum PartyChangeKind
 
     /// <summary>The lead or the quorum rule gave the text up.</summary>
     GivenUp,
+
+    /// <summary>A party accepted the recipient's amendment.</summary>
+    AmendmentAccepted,
+
+    /// <summary>A party rejected the recipient's amendment.</summary>
+    AmendmentRejected,
+
+    /// <summary>A party resolved a thread in which the recipient has written.</summary>
+    ThreadResolved,
 }
 
 /// <summary>A change that the parties of a joint text are told of.</summary>
 /// <param name="Kind">What happened.</param>
-/// <param name="Party">The party that it happened to; the lead, if it happened to all.</param>
+/// <param name="Party">The party that it happened to, or that answered; the lead, if it happened to all.</param>
 [GenerateSerializer, Immutable, Alias("party-change")]
-public sealed partial record PartyChange(PartyChangeKind Kind, OrganisationId Party);
+public sealed partial record PartyChange(PartyChangeKind Kind, OrganisationId Party)
+{
+    /// <summary>True if it answers the recipient's amendment or comment.</summary>
+    public bool IsDecision() =>
+        Kind
+            is PartyChangeKind.AmendmentAccepted
+                or PartyChangeKind.AmendmentRejected
+                or PartyChangeKind.ThreadResolved;
+}

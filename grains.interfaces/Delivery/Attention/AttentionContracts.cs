@@ -43,7 +43,7 @@ public sealed partial record MailChoice(
     MailTrouble Trouble = MailTrouble.None
 )
 {
-    /// <summary>True if the person has confirmed the address with a mailed link. Ignored in requests.</summary>
+    /// <summary>Always false, because addresses for notifications are no longer confirmed.</summary>
     [Id(0)]
     public bool IsConfirmed { get; init; }
 }

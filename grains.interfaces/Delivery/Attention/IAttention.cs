@@ -53,4 +53,11 @@ public interface IAttention : IGrainWithStringKey
     /// <summary>Returns the coming activities of which somebody may not have heard the latest by e-mail. For the organiser's staff.</summary>
     [Alias("unheard")]
     Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation);
+
+    /// <summary>Returns those of the organisations that no e-mail tells of a request. For the staff who ask them.</summary>
+    [Alias("without-mail")]
+    Task<ImmutableArray<OrganisationId>> WithoutMail(
+        ImmutableArray<OrganisationId> among,
+        CancellationToken cancellation
+    );
 }

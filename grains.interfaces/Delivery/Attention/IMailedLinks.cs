@@ -3,13 +3,13 @@ using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Attention;
 
-/// <summary>What a mailed link permits.</summary>
+/// <summary>What a link of the obsolete <c>IMailedLinks</c> permitted.</summary>
 public enum MailedLinkPurpose
 {
-    /// <summary>It confirms the address that it is sent to. That needs a recent sign-in.</summary>
+    /// <summary>Confirming the address for notifications.</summary>
     ConfirmAddress,
 
-    /// <summary>It lets an old session answer joint texts for 15 minutes. That needs a confirmed address.</summary>
+    /// <summary>Answering joint texts in an old session.</summary>
     Answer,
 }
 
@@ -19,26 +19,24 @@ public enum MailedLinkPurpose
 [GenerateSerializer, Immutable, Alias("mailed-link-target")]
 public sealed partial record MailedLinkTarget(MailedLinkPurpose Purpose, string Page);
 
-/// <summary>
-/// Links that leaders get by e-mail. Each works once, within 15 minutes, in the session that asked for it.
-/// Stateless; any key works.
-/// </summary>
+/// <summary>Formerly mailed the links that let an old session answer joint texts. Stateless; any key works.</summary>
+[Obsolete("A leader's session answers joint texts without a link.", DiagnosticId = "NETWORK0001")]
 [Alias("mailed-links"), GrainKey('q', "mailed-links")]
 public interface IMailedLinks : IGrainWithStringKey
 {
-    /// <summary>Mails a link that replaces the earlier one. The same request within a minute sends none.</summary>
+    /// <summary>Succeeds, and sends no e-mail.</summary>
     [Alias("send")]
     Task<Outcome<MailedLinkTarget>> Send(Caller by, MailedLinkTarget target, CancellationToken cancellation);
 
-    /// <summary>Returns what a link is for, without using it.</summary>
+    /// <summary>Refuses every code with <c>mail.link_ended</c>.</summary>
     [Alias("target")]
     Task<Outcome<MailedLinkTarget>> Target(Caller by, string code, CancellationToken cancellation);
 
-    /// <summary>Uses a link. Repeating the command gives the same answer, and no more time.</summary>
+    /// <summary>Refuses every code with <c>mail.link_ended</c>.</summary>
     [Alias("use")]
     Task<Outcome<MailedLinkTarget>> Use(Command command, string code, CancellationToken cancellation);
 
-    /// <summary>True while a link lets the caller's session answer joint texts.</summary>
+    /// <summary>True for a leader's session, whatever its age.</summary>
     [Alias("permits-answer")]
     Task<bool> PermitsAnswer(Caller by, CancellationToken cancellation);
 }

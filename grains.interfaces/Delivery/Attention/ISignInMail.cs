@@ -14,8 +14,9 @@ public sealed partial record SignInMailRequest(string? Address, string? Page);
 public interface ISignInMail : IGrainWithStringKey
 {
     /// <summary>
-    /// Queues one e-mail with a link for each organisation of the address, unless all earlier links still work, and returns
-    /// the address. The result and the duration reveal whether an address is known, so a visitor must see neither.
+    /// Queues one e-mail with a link for each organisation of the address, and returns the address. Links that still work are
+    /// sent again, at most once a minute. The result and the duration reveal whether an address is known, so a visitor
+    /// must see neither.
     /// </summary>
     [Alias("send")]
     Task<Outcome<string>> Send(Caller by, SignInMailRequest request, CancellationToken cancellation);

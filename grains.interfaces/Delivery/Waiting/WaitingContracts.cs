@@ -166,6 +166,9 @@ public static class WaitingTypes
     /// <summary>Respond to amendments or comments by others on a joint response.</summary>
     public const string Discussion = "response.discussion";
 
+    /// <summary>Read the decision on the organisation's amendment, or the end of a thread in which it has written.</summary>
+    public const string Decided = "response.decided";
+
     /// <summary>Start sign-off of a joint response whose text is final.</summary>
     public const string Signing = "response.signing";
 
@@ -329,5 +332,6 @@ public static class WaitingTypes
         HouseNotNeeded,
         Sent,
         GivenUp,
+        Decided,
     ];
 }

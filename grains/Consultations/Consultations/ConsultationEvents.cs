@@ -115,10 +115,18 @@ internal sealed record SectionsArranged(ImmutableArray<int> Numbers) : Consultat
 
 internal sealed record AmendmentProposed(OpenAmendment Amendment) : ConsultationEvent;
 
-internal sealed record AmendmentAccepted(int Id) : ConsultationEvent;
+internal sealed record AmendmentAccepted(int Id) : ConsultationEvent
+{
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DecisionNotice? Notice { get; init; }
+}
 
 /// <summary>The reason is personal text, so the event holds only its hash.</summary>
-internal sealed record AmendmentRejected(int Id, string ReasonHash) : ConsultationEvent;
+internal sealed record AmendmentRejected(int Id, string ReasonHash) : ConsultationEvent
+{
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DecisionNotice? Notice { get; init; }
+}
 
 /// <param name="Id">The comment's number, from 1 in each response.</param>
 /// <param name="Section">The section's number.</param>
@@ -127,7 +135,11 @@ internal sealed record AmendmentRejected(int Id, string ReasonHash) : Consultati
 internal sealed record Commented(int Id, int Section, int? Thread, string Stored) : ConsultationEvent;
 
 /// <param name="Id">The first comment of the thread.</param>
-internal sealed record ThreadResolved(int Id) : ConsultationEvent;
+internal sealed record ThreadResolved(int Id) : ConsultationEvent
+{
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DecisionNotice? Notice { get; init; }
+}
 
 /// <param name="AsPlanned">True if it happened automatically, as planned.</param>
 internal sealed record ResponseFrozen(bool AsPlanned) : ConsultationEvent;

@@ -72,6 +72,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
+        var authors = await discussion.AuthorsOfAmendment(Id, id, cancellation);
         var before = Journal.Durable.State;
         var mayDecide = before.Response.CannotDecide(Work(before, command), id) is null;
         var open = mayDecide ? before.Response.OpenAmendments.First(it => it.Id == id) : null;
@@ -90,7 +91,10 @@ internal sealed partial class ConsultationGrain
             command,
             consultation =>
                 consultation.Response.Accept(
-                    Work(consultation, command),
+                    Work(consultation, command) with
+                    {
+                        Authors = authors,
+                    },
                     id,
                     carried?.Version ?? 0,
                     written,
@@ -150,9 +154,10 @@ internal sealed partial class ConsultationGrain
             return refusal;
         }
 
+        var authors = await discussion.AuthorsOfAmendment(Id, id, cancellation);
         var outcome = await Record(
             command,
-            it => it.Response.Reject(Work(it, command), id, reason, stored[0].Hash),
+            it => it.Response.Reject(Work(it, command) with { Authors = authors }, id, reason, stored[0].Hash),
             Storing(stored),
             cancellation
         );
@@ -195,19 +200,23 @@ internal sealed partial class ConsultationGrain
             cancellation
         );
 
-    public Task<Outcome<CommentView>> ConcludeThread(
+    public async Task<Outcome<CommentView>> ConcludeThread(
         Command command,
         int section,
         int thread,
         string text,
         CancellationToken cancellation
-    ) =>
-        RecordComment(
+    )
+    {
+        var authors = await discussion.AuthorsOfThread(Id, thread, cancellation);
+        return await RecordComment(
             command,
             text,
-            (state, stored) => state.ConcludeThread(Work(state, command), section, thread, text, stored),
+            (state, stored) =>
+                state.ConcludeThread(Work(state, command) with { Authors = authors }, section, thread, text, stored),
             cancellation
         );
+    }
 
     public async Task<Outcome<ImmutableArray<CommentView>>> Comments(
         Caller by,
@@ -223,9 +232,10 @@ internal sealed partial class ConsultationGrain
 
     public async Task<Outcome<CommentView>> ResolveThread(Command command, int comment, CancellationToken cancellation)
     {
+        var authors = await discussion.AuthorsOfThread(Id, comment, cancellation);
         var outcome = await Record(
             command,
-            it => it.Response.Resolve(Work(it, command), comment),
+            it => it.Response.Resolve(Work(it, command) with { Authors = authors }, comment),
             AppendExtras.None,
             cancellation
         );

@@ -33,6 +33,9 @@ internal sealed partial record JointResponse
     /// <summary>The amendments that were proposed again.</summary>
     public ImmutableArray<int> Renewed { get; init; } = [];
 
+    /// <summary>How many decisions their authors were told of. Unlike <see cref="PartyChanges"/>, it is in no ETag.</summary>
+    public int DecisionNotices { get; init; }
+
     public Decision<ConsultationEvent> Propose(WorkContext work, OpenAmendment amendment) =>
         CannotDiscuss(work) switch
         {
@@ -80,7 +83,7 @@ internal sealed partial record JointResponse
         }
 
         var section = Sections[OpenAmendments.First(it => it.Id == id).Section - 1];
-        AmendmentAccepted accepted = new(id);
+        AmendmentAccepted accepted = new(id) { Notice = NoticeOf(work) };
         if (section.Version != carriedTo)
         {
             return ConsultationRefusals.WrittenMeanwhile;
@@ -110,7 +113,7 @@ internal sealed partial record JointResponse
             { } refusal => refusal,
             _ when string.IsNullOrWhiteSpace(reason) => ConsultationRefusals.NoReason,
             _ when CommandTextFields.ResponseReason.Check(reason) is { } tooLong => tooLong,
-            _ => new AmendmentRejected(id, reasonHash),
+            _ => new AmendmentRejected(id, reasonHash) { Notice = NoticeOf(work) },
         };
 
     public Decision<ConsultationEvent> Comment(
@@ -135,7 +138,7 @@ internal sealed partial record JointResponse
             { } refusal => refusal,
             _ when !IsUnderWay => ConsultationRefusals.NotUnderWay,
             _ when comment < 1 || comment > Comments => ConsultationRefusals.NoThread,
-            _ => new ThreadResolved(comment),
+            _ => new ThreadResolved(comment) { Notice = NoticeOf(work) },
         };
 
     /// <summary>
@@ -171,6 +174,24 @@ internal sealed partial record JointResponse
             _ when work.Now > work.Plan.CommentStop && !work.By.IsOperator => ConsultationRefusals.CommentsOver,
             _ => null,
         };
+
+    private DecisionNotice? NoticeOf(WorkContext work)
+    {
+        var others = work.Authors.Intersect(Centres).Where(it => it != work.By.Organisation).ToImmutableArray();
+        return others.IsEmpty ? null : new(work.By.Organisation ?? Lead, others);
+    }
+
+    private JointResponse TellingAuthors(PartyChangeKind kind, DecisionNotice? notice)
+    {
+        if (notice is null)
+        {
+            return this;
+        }
+
+        var number = DecisionNotices + 1;
+        var told = notice.To.Select(it => new UnseenChange(it, new(kind, notice.From), number));
+        return this with { DecisionNotices = number, Unseen = Unseen.AddRange(told) };
+    }
 
     private JointResponse With(AmendmentProposed proposed) =>
         this with

@@ -50,8 +50,14 @@ internal sealed partial record JointResponse
 
         foreach (var changes in Unseen.Where(it => it.Recipient == organisation).GroupBy(it => it.TaskType()))
         {
-            var isFromLead = changes.Key is WaitingTypes.Joined or WaitingTypes.Sent;
-            yield return new(changes.Key, deadline, By: isFromLead ? asker : null) { Change = changes.Last().Number };
+            var latest = changes.Last();
+            var sender = changes.Key switch
+            {
+                WaitingTypes.Joined or WaitingTypes.Sent => asker,
+                WaitingTypes.Decided => latest.Change.Party,
+                _ => null,
+            };
+            yield return new(changes.Key, deadline, By: sender) { Change = latest.Number };
         }
 
         if (BlockedBy.Contains(organisation))

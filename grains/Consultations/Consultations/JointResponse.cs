@@ -274,15 +274,16 @@ internal sealed partial record JointResponse
             },
             SectionsArranged arranged => this with { Order = arranged.Numbers },
             AmendmentProposed proposed => With(proposed),
-            AmendmentAccepted accepted => this with
+            AmendmentAccepted accepted => TellingAuthors(PartyChangeKind.AmendmentAccepted, accepted.Notice) with
             {
                 OpenAmendments = [.. OpenAmendments.Where(open => open.Id != accepted.Id)],
             },
-            AmendmentRejected rejected => this with
+            AmendmentRejected rejected => TellingAuthors(PartyChangeKind.AmendmentRejected, rejected.Notice) with
             {
                 OpenAmendments = [.. OpenAmendments.Where(open => open.Id != rejected.Id)],
             },
             Commented commented => this with { Comments = commented.Id },
+            ThreadResolved resolved => TellingAuthors(PartyChangeKind.ThreadResolved, resolved.Notice),
             ResponseFrozen => this with { State = ResponseState.Frozen },
             SigningBegun begun => this with { State = ResponseState.Signing, SigningSince = begun.At },
             ResponseReopened reopened => WithoutEnding().With(reopened),
@@ -317,7 +318,7 @@ internal sealed partial record JointResponse
                 State = ResponseState.Submitted,
                 Submission = submitted.Submission,
                 FixedFile = null,
-                Unseen = Unseen.RemoveAll(unseen => !unseen.IsAboutHearing()),
+                Unseen = Unseen.RemoveAll(unseen => !unseen.OutlastsSubmission()),
             },
             SubmissionChanged changed => With(changed),
             OutcomeRecorded recorded => this with { Submission = Submission! with { Outcome = recorded.Points } },

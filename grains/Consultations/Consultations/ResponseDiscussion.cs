@@ -296,6 +296,35 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         return sections.SingleOrDefault();
     }
 
+    /// <summary>The organisation that proposed an amendment; none if the operator did.</summary>
+    public Task<ImmutableArray<OrganisationId>> AuthorsOfAmendment(
+        ConsultationId id,
+        int amendment,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"""
+            SELECT j.organisation AS organisation FROM response_amendment a JOIN journal j ON j.position = a.seq
+            WHERE a.consultation = {id.Value} AND a.id = {(long)amendment} AND j.organisation IS NOT NULL
+            """,
+            row => new OrganisationId(row.Text("organisation")),
+            cancellation
+        );
+
+    public Task<ImmutableArray<OrganisationId>> AuthorsOfThread(
+        ConsultationId id,
+        int thread,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"""
+            SELECT j.organisation AS organisation FROM response_comment c JOIN journal j ON j.position = c.seq
+            WHERE c.consultation = {id.Value} AND COALESCE(c.thread, c.id) = {(long)thread} AND j.organisation IS NOT NULL
+            """,
+            row => new OrganisationId(row.Text("organisation")),
+            cancellation
+        );
+
     private async Task<HashSet<int>> SectionsWithCollisions(
         ConsultationId id,
         JointResponse response,

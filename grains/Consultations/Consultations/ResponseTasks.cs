@@ -27,8 +27,9 @@ internal static class ResponseTasks
         return [.. Work(text, party, steps.RemoveAll(IsEnding), now), .. endings];
     }
 
-    /// <summary>True for the notice that a text is over, which no deadline ends.</summary>
-    public static bool IsEnding(ResponseStep step) => step.Type is WaitingTypes.Sent or WaitingTypes.GivenUp;
+    /// <summary>True for the notice that a text, an amendment or a thread is over, which no deadline ends.</summary>
+    public static bool IsEnding(ResponseStep step) =>
+        step.Type is WaitingTypes.Sent or WaitingTypes.GivenUp or WaitingTypes.Decided;
 
     private static ImmutableArray<ResponseStep> Work(
         Consultation text,

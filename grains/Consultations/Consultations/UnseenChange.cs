@@ -3,10 +3,11 @@ using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>A change that one of the parties has not seen yet. The changes of a text are numbered from 1.</summary>
+/// <summary>A change that one of the parties has not seen yet. Decisions and other changes are each numbered from 1.</summary>
 internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change, int Number)
 {
-    public bool IsAboutHearing() => Change.Kind is PartyChangeKind.HearingMoved or PartyChangeKind.HearingCancelled;
+    public bool OutlastsSubmission() =>
+        TaskType() is WaitingTypes.HearingMoved or WaitingTypes.HearingCancelled or WaitingTypes.Decided;
 
     public string TaskType() =>
         Change.Kind switch
@@ -17,6 +18,7 @@ internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change
             PartyChangeKind.HearingCancelled => WaitingTypes.HearingCancelled,
             PartyChangeKind.Sent => WaitingTypes.Sent,
             PartyChangeKind.GivenUp => WaitingTypes.GivenUp,
+            _ when Change.IsDecision() => WaitingTypes.Decided,
             _ => WaitingTypes.Parties,
         };
 }

@@ -13,5 +13,8 @@ internal sealed record WorkContext(Caller By, DateTimeOffset Now, ConsultationPl
     /// <summary>The centres that have closed down, among those that would sign, join or lead.</summary>
     public ImmutableArray<OrganisationId> ClosedCentres { get; init; } = [];
 
+    /// <summary>The organisations that wrote the amendment to decide, or in the thread to resolve.</summary>
+    public ImmutableArray<OrganisationId> Authors { get; init; } = [];
+
     public WorkContext WithoutTimeLimits() => this with { Plan = Planning.Unlimited };
 }

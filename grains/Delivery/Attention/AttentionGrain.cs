@@ -15,6 +15,7 @@ internal sealed class AttentionGrain(
     IReadModel readModel,
     IEventStore store,
     MailQueue mails,
+    CentreMailboxes mailboxes,
     IMailSender post,
     TimeProvider clock
 ) : Grain, IAttention
@@ -100,7 +101,7 @@ internal sealed class AttentionGrain(
 
         var chosen = await readModel.Query(
             $"""
-            SELECT pace, address, language, confirmed FROM attention
+            SELECT pace, address, language FROM attention
             WHERE person = {person.Value} AND organisation = {organisation.Value}
             """,
             row =>
@@ -109,7 +110,6 @@ internal sealed class AttentionGrain(
                     Pace = MailFrequencyNames.Read(row.Text("pace")),
                     Address = row.TextOrNull("address"),
                     Language = row.Text("language"),
-                    IsConfirmed = row.Bool("confirmed"),
                 },
             cancellation
         );
@@ -142,9 +142,7 @@ internal sealed class AttentionGrain(
             INSERT INTO attention (person, organisation, seen, pace, address, language, told)
             VALUES ({person.Value}, {organisation.Value}, {""}, {pace}, {choice.Address}, {choice.Language}, {told})
             ON CONFLICT (person, organisation) DO UPDATE SET pace = excluded.pace, address = excluded.address,
-              language = excluded.language, told = excluded.told,
-              confirmed = CASE WHEN attention.address = excluded.address THEN attention.confirmed ELSE FALSE END,
-              link = CASE WHEN attention.address = excluded.address THEN attention.link ELSE '' END
+              language = excluded.language, told = excluded.told
             """
         ) with
         {
@@ -166,6 +164,11 @@ internal sealed class AttentionGrain(
 
     public Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation) =>
         mails.Unheard(organiser, cancellation);
+
+    public async Task<ImmutableArray<OrganisationId>> WithoutMail(
+        ImmutableArray<OrganisationId> among,
+        CancellationToken cancellation
+    ) => post.IsOpen ? [.. among.Except(await mailboxes.Reachable(cancellation))] : among;
 
     /// <summary>Erases what is stored for somebody whose role in the organisation ends.</summary>
     public static Statement Forget(PersonId person, OrganisationId organisation) =>

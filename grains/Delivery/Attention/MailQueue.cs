@@ -6,7 +6,7 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Attention;
 
 /// <summary>An e-mail that has not arrived yet.</summary>
-/// <param name="Recipient">A registration, a sign-in address, or an organisation and one of its people.</param>
+/// <param name="Recipient">A registration, a sign-in address, a centre's public address, or an organisation and one of its people.</param>
 /// <param name="Type">What it is about.</param>
 /// <param name="At">When the reason for it occurred. A later reason replaces the message.</param>
 /// <param name="Attempts">The number of attempts so far.</param>
@@ -56,6 +56,7 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
             SELECT recipient FROM mail m WHERE NOT EXISTS (SELECT 1 FROM registrant r WHERE r.registration = m.recipient)
               AND NOT EXISTS (SELECT 1 FROM attention a WHERE a.organisation || '/' || a.person = m.recipient)
               AND NOT EXISTS (SELECT 1 FROM sign_in_address s WHERE s.id = m.recipient)
+              AND m.type <> {CentreMailer.Type}
             """,
             row => row.Text("recipient"),
             cancellation

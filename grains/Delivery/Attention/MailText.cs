@@ -1,106 +1,153 @@
-using System.Globalization;
-using System.Text;
 using NetworkBackend.Members;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Attention;
 
+/// <summary>Who gets an e-mail about an organisation's tasks.</summary>
+/// <param name="IsPublic">True for a centre's public address. It gets no titles, because people without a role may read it.</param>
+internal sealed record TaskMailRecipient(
+    OrganisationId Organisation,
+    string Address,
+    string Language,
+    bool IsPublic = false
+);
+
 /// <summary>Creates the e-mail about an organisation's new tasks, with a link to each.</summary>
-internal static class MailText
+/// <param name="names">The names of the organisation, and of those that ask.</param>
+/// <param name="site">The public URL of this installation.</param>
+internal sealed class MailText(
+    TaskMailRecipient to,
+    Func<OrganisationId, string> names,
+    string site,
+    DateTimeOffset now
+)
 {
-    /// <summary>Returns the subject and the text.</summary>
-    /// <param name="organisation">The organisation that has the tasks.</param>
-    /// <param name="names">The names of the organisation, and of those that ask.</param>
-    /// <param name="tasks">The tasks that the recipient has not been notified of yet.</param>
-    /// <param name="site">The public URL of this installation.</param>
-    /// <param name="language">The language, <c>nb</c>, <c>nn</c> or <c>en</c>.</param>
-    /// <param name="now">The time of writing.</param>
-    public static (string Subject, string Text) Of(
-        OrganisationId organisation,
-        Func<OrganisationId, string> names,
-        IReadOnlyList<WaitingTask> tasks,
-        string site,
-        string language,
-        DateTimeOffset now
-    )
+    private readonly Phrases _say = new(to.Language);
+    private readonly TaskPhrases _phrases = new(to.Language);
+
+    private string Desk => $"{site}/desk/{to.Organisation}";
+
+    /// <param name="tasks">At least one task, earliest deadline first.</param>
+    public (string Subject, string Text) Of(IEnumerable<WaitingTask> tasks)
     {
-        var name = names(organisation);
-        Phrases say = new(language);
-        StringBuilder text = new();
-        text.AppendLine(say[$"Dette venter på {name}:", $"Dette ventar på {name}:", $"This is waiting for {name}:"])
-            .AppendLine();
-        foreach (var task in tasks)
-        {
-            var step = JointTextSteps.Of(task, say) ?? StepOf(task.Type, say);
-            text.AppendLine(
-                CultureInfo.InvariantCulture,
-                $"{step}{OnOneLine(task.TitleIn(language))}{When(task, now, say)}"
-            );
-            if (task is { Consultation: not null, AskedBy: { } sender })
-            {
-                text.AppendLine(JointTextSteps.Sender(task, OnOneLine(names(sender)), now, say));
-            }
-
-            text.AppendLine(CultureInfo.InvariantCulture, $"{site}{AddressOf(organisation, task)}").AppendLine();
-        }
-
-        text.Append(
-            say[
-                "Vil du ikke ha disse e-postene? Endre det her: ",
-                "Vil du ikkje ha desse e-postane? Endre det her: ",
-                "Would you rather not get these e-mails? Change that here: "
-            ]
-        );
-        text.AppendLine(CultureInfo.InvariantCulture, $"{site}/desk/{organisation}/meg");
-
-        // The title of a draft can name somebody, and everybody near the telephone reads a subject.
-        var news =
-            tasks.Count == 1
-                ? say["ny oppgave", "ny oppgåve", "new task"]
-                : say["nye oppgaver", "nye oppgåver", "new tasks"];
-        return ($"{name}: {tasks.Count} {news}", text.ToString());
+        var sorted = TaskOrder.Sort(tasks);
+        var name = NameOf(to.Organisation);
+        var greeting = _say[$"Til {name}", $"To {name}"];
+        var entries = sorted.Select(it => string.Join('\n', LinesOf(it)));
+        var footer = $"{Footer()}\n{Desk}/meg#varsler\n";
+        var subject = SubjectOf(sorted[0]) + Others(sorted.Length - 1);
+        return (subject, string.Join("\n\n", [greeting, .. entries, footer]));
     }
 
-    private static string When(WaitingTask task, DateTimeOffset now, Phrases say) =>
+    /// <summary>It has no title: a title can name somebody, and everybody near the telephone reads a subject.</summary>
+    private string SubjectOf(WaitingTask task)
+    {
+        var heading = _phrases.Heading(task);
+        return task.AskedBy is { } sender ? $"{heading} – {_say["fra", "frå", "from"]} {NameOf(sender)}" : heading;
+    }
+
+    private string Others(int count) =>
+        count switch
+        {
+            0 => "",
+            1 => _say[" (og 1 oppgave til)", " (og 1 oppgåve til)", " (and 1 more task)"],
+            _ => _say[$" (og {count} oppgaver til)", $" (og {count} oppgåver til)", $" (and {count} more tasks)"],
+        };
+
+    private IEnumerable<string> LinesOf(WaitingTask task)
+    {
+        yield return _phrases.Heading(task);
+
+        var title = OnOneLine(task.TitleIn(to.Language));
+        if (!to.IsPublic && title.Length > 0)
+        {
+            yield return _say[$"«{title}»", $"‘{title}’"];
+        }
+
+        if (task.AskedBy is { } sender)
+        {
+            yield return Sender(task, NameOf(sender));
+        }
+
+        if (When(task) is { } when)
+        {
+            yield return when;
+        }
+
+        yield return LinkLabel(task);
+
+        // Only the list of tasks says what has changed in an activity.
+        yield return task.Type == WaitingTypes.Reshaped ? Desk : site + task.AddressFor(to.Organisation);
+    }
+
+    private string Sender(WaitingTask task, string name) =>
+        task.Type == WaitingTypes.Signature && task.Deadline > now
+            ? _phrases.LeadAsks(name)
+            : _say[$"Fra {name}", $"Frå {name}", $"From {name}"];
+
+    private string? When(WaitingTask task) =>
         task.Deadline switch
         {
-            null => "",
-            { } time when task.Type == WaitingTypes.HearingMoved => $" ({MailDates.Time(time, say)})",
-            _ when task.IsDueAtOnce(now) => say[" (med en gang)", " (med ein gong)", " (at once)"],
-            { } deadline => $" ({say["innen", "innan", "by"]} {MailDates.Deadline(deadline, say)})",
+            null => null,
+            { } time when task.Type == WaitingTypes.HearingMoved =>
+                $"{_phrases.HearingIsAt} {MailDates.Time(time, _say)}",
+            _ when TaskOrder.IsNotice(task) => null,
+            _ when task.IsDueAtOnce(now) => $"{_say["Frist", "Due"]}: {_phrases.DueAtOnce}",
+            { } deadline => $"{_say["Frist", "Due"]}: {MailDates.Deadline(deadline, _say)}",
         };
 
-    /// <summary>What to do, where the title does not say it.</summary>
-    private static string StepOf(string task, Phrases say) =>
+    private string LinkLabel(WaitingTask task) =>
         task switch
         {
-            WaitingTypes.Reshaped => say[
-                "Se hva som er endret i aktiviteten: ",
-                "Sjå kva som er endra i aktiviteten: ",
-                "See what has changed in the activity: "
+            _ when TaskOrder.IsRequest(task) => _say[
+                "Les, og svar ja eller nei her:",
+                "Read it, and answer yes or no here:"
             ],
-            WaitingTypes.NamedPartner => say[
-                "Dere står som partner: ",
-                "De står som partnar: ",
-                "You are named as a partner: "
+            _ when TaskOrder.IsNotice(task) => _say[
+                "Til orientering. Les mer her:",
+                "Til orientering. Les meir her:",
+                "For your information. Read more here:"
             ],
-            WaitingTypes.NamedHost => say["Skal være hos dere: ", "Skal vere hos dykk: ", "Planned at your centre: "],
-            WaitingTypes.HouseNotNeeded => say[
-                "Blir ikke hos dere: ",
-                "Blir ikkje hos dykk: ",
-                "No longer planned at your centre: "
+            { Type: WaitingTypes.Call or WaitingTypes.Unheard or WaitingTypes.Untold } => _say[
+                "Se hvilke deltakere dere må ringe:",
+                "Sjå kva deltakarar de må ringje:",
+                "See which participants to ring:"
             ],
-            WaitingTypes.RingFirst => say["Velg et annet sted: ", "Vel ein annan stad: ", "Choose another place: "],
-            _ => "",
+            _ => _say["Åpne oppgaven her:", "Opne oppgåva her:", "Open the task here:"],
         };
 
-    /// <summary>Invitations and changes of activities are answered in the list of tasks itself.</summary>
-    private static string AddressOf(OrganisationId organisation, WaitingTask task) =>
-        task.Type is WaitingTypes.Invitation or WaitingTypes.Reshaped
-            ? $"/desk/{organisation}"
-            : task.AddressFor(organisation);
+    private string Footer()
+    {
+        if (!to.IsPublic)
+        {
+            return _say[
+                "Vil du ikke ha disse e-postene? Endre det her:",
+                "Vil du ikkje ha desse e-postane? Endre det her:",
+                "Would you rather not get these e-mails? Change that here:"
+            ];
+        }
 
-    private static string OnOneLine(string title) =>
-        string.Join(' ', title.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+        var reason = _say[
+            "Vi skriver til senterets offentlige adresse fordi ingen hos dere får varsler på e-post.",
+            "Vi skriv til den offentlege adressa til senteret fordi ingen hos dykk får varsel på e-post.",
+            "We are writing to the centre’s public address because none of your staff gets notifications by e-mail."
+        ];
+        var advice = _say[
+            "Kan du ikke logge inn? Send e-posten videre til en leder på senteret.",
+            "Kan du ikkje logge inn? Send e-posten vidare til ein leiar på senteret.",
+            "If you cannot sign in, forward this e-mail to a leader at the centre."
+        ];
+        var remedy = _say[
+            "Når en av dere slår på varsler, kommer de i stedet for disse e-postene:",
+            "Når ein av dykk slår på varsel, kjem dei i staden for desse e-postane:",
+            "When one of you turns on notifications, they replace these e-mails:"
+        ];
+        return $"{advice}\n\n{reason}\n{remedy}";
+    }
+
+    private string NameOf(OrganisationId organisation) => OnOneLine(names(organisation));
+
+    private static string OnOneLine(string text) =>
+        string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 }

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Attention.MailedLinks;
 using NetworkBackend.Attention.SignInByMail;
 using NetworkBackend.Shared.Journals;
 
@@ -25,7 +24,7 @@ internal sealed partial class MailWriters(
     MailQueue mails,
     SignUpMailer signUps,
     TaskMailer tasks,
-    LinkMailer links,
+    CentreMailer centres,
     SignInMailer signIns,
     RestoreMail restored,
     ILogger<MailWriters> log
@@ -34,7 +33,8 @@ internal sealed partial class MailWriters(
     /// <summary>Queues a message for each new reason, and removes those to people who were erased. Never throws, because the next round tries again.</summary>
     public async Task Queue(CancellationToken cancellation)
     {
-        foreach (var step in new[] { signIns.Queue, mails.Clean, signUps.Queue, signUps.Remind, tasks.Queue })
+        var steps = new[] { signIns.Queue, mails.Clean, signUps.Queue, signUps.Remind, tasks.Queue, centres.Queue };
+        foreach (var step in steps)
         {
             try
             {
@@ -52,7 +52,7 @@ internal sealed partial class MailWriters(
         mail.Type switch
         {
             TaskMailer.Type => await tasks.Write(mail, cancellation),
-            LinkMailer.Type => await links.Write(mail, cancellation),
+            CentreMailer.Type => await centres.Write(mail, cancellation),
             SignInMailer.Confirmation or SignInMailer.Links or SignInMailer.Replacement => await signIns.Write(
                 mail,
                 cancellation

@@ -89,20 +89,31 @@ internal sealed partial class TaskMailer(
             return new(null, [Remember(reader, waiting, reader.Mailed)]);
         }
 
+        TaskMailRecipient recipient = new(reader.Organisation, reader.Address, reader.Language);
+        return new(await Compose(mail, recipient, news, cancellation), [Remember(reader, waiting, clock.Now())]);
+    }
+
+    public async Task<MailMessage> Compose(
+        QueuedMail mail,
+        TaskMailRecipient recipient,
+        WaitingTask[] news,
+        CancellationToken cancellation
+    )
+    {
         var senders = news.Select(it => it.AskedBy).OfType<OrganisationId>();
-        var names = await grains.NamesOfAny([.. senders.Union([reader.Organisation])], cancellation);
-        var (subject, text) = MailText.Of(
-            reader.Organisation,
-            it => names[it],
-            news,
-            post.Site,
-            reader.Language,
-            clock.Now()
-        );
+        var names = await grains.NamesOfAny([recipient.Organisation, .. senders], cancellation);
+        var (subject, text) = new MailText(recipient, it => names[it], post.Site, clock.Now()).Of(news);
 
         // With further tasks it is another message, which mailboxes must not drop as a copy.
         var id = $"{mail.Recipient}/{mail.Type}/{mail.At:O}/{NameColumn.Write(news.Select(it => it.Name))}";
-        return new(new(id, reader.Address, subject, text), [Remember(reader, waiting, clock.Now())]);
+        return new(id, recipient.Address, subject, text);
+    }
+
+    public async Task<ImmutableArray<WaitingTask>> Waiting(OrganisationId organisation, CancellationToken cancellation)
+    {
+        Caller reader = new(Person: null, organisation, Role.Reader, Scopes: [], Key: null);
+        var tasks = await grains.WaitingQueries.List(reader, organisation, null, MaxTasks, cancellation);
+        return tasks.Value;
     }
 
     /// <summary>Never throws, so that tasks of one organisation that cannot be read hold up no others.</summary>
@@ -134,13 +145,6 @@ internal sealed partial class TaskMailer(
         {
             NotQueued(organisation, e.GetType().Name);
         }
-    }
-
-    private async Task<ImmutableArray<WaitingTask>> Waiting(OrganisationId organisation, CancellationToken cancellation)
-    {
-        Caller reader = new(Person: null, organisation, Role.Reader, Scopes: [], Key: null);
-        var tasks = await grains.WaitingQueries.List(reader, organisation, null, MaxTasks, cancellation);
-        return tasks.Value;
     }
 
     /// <summary>Tasks that the reader has seen at the desk are not new. A moved comma is worth no e-mail to twenty centres.</summary>

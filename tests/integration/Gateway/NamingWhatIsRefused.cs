@@ -84,7 +84,6 @@ public class NamingWhatIsRefused(RunningGateway gateway)
                 "mail.link_unavailable",
                 "mail.no_address",
                 "mail.sign_in_again",
-                "mail.unconfirmed",
                 "membership.last_coordinator",
                 "method.not_allowed",
                 "request.last_leader",

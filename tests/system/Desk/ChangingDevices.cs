@@ -14,7 +14,7 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
     private readonly Inbox inbox = new(server, "kari@fyret.example");
 
     [BrowserFact]
-    public async Task a_sole_leader_goes_from_phone_to_computer_and_later_sees_whom_to_ring()
+    public async Task a_sole_leader_goes_from_phone_to_computer_and_later_follows_her_e_mails()
     {
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await playwright.Chromium.LaunchAsync(
@@ -52,6 +52,26 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
         await phone.Open($"{Home}/meg");
         await phone.Open($"{Home}/kolleger");
         await phone.Open("/logg-inn");
+
+        server.Clock.Now += TimeSpan.FromDays(3);
+        await AnswerJointText(phone);
+    }
+
+    private async Task AnswerJointText(Device phone)
+    {
+        var neighbour = await server.Centre();
+        using var lead = await Visitor.For(server, neighbour, "leader");
+        await lead.Open($"/desk/{neighbour}/svar/ny");
+        await lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Departementet"), ("frist", "2099-03-01"));
+        await lead.Press("Be om svar", ("tekst-del", "Vi støtter forslaget."), ("med", "fyret"));
+
+        phone.Taps = 0;
+        await phone.Open(await LinkTo("/svar/"));
+        await phone.Choose("Ja");
+        await phone.Press("Gi svar");
+
+        Assert.Contains("1 av 2 har signert", await phone.Text(), StringComparison.Ordinal);
+        Assert.Equal(3, phone.Taps);
     }
 
     private async Task SetAddress(Device phone)
@@ -141,6 +161,12 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
 
         public Task Follow(string link) =>
             Navigate(SiteInABrowser.Follow(Page.GetByRole(AriaRole.Link, new() { Name = link, Exact = true })));
+
+        public Task Choose(string option)
+        {
+            Taps++;
+            return Page.GetByRole(AriaRole.Radio, new() { Name = option, Exact = true }).CheckAsync();
+        }
 
         public Task Fill(string field, string value)
         {

@@ -48,7 +48,7 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
 
     private static async Task AskEverybody(Phone lead)
     {
-        await lead.Follow("Svar på en høring");
+        await lead.Follow("Felles tekster");
         await lead.Follow("Ny høring");
         await Assertions.Expect(lead.Page.Locator("[name=tittel]")).ToBeFocusedAsync();
         await lead.Page.Keyboard.InsertTextAsync("Ny lov om ettervern");

@@ -44,6 +44,8 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         await lead.Answer("Ja");
         var tapsToAsk = lead.Taps;
         await Suggest(suggesting, lead);
+        await suggesting.Page.ReloadAsync();
+        await suggesting.Press("Vi har sett det");
         await suggesting.OpenTask();
         await suggesting.Answer("Ja");
         Assert.Equal(3, suggesting.Taps);
@@ -63,7 +65,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         await suggesting.Press("Gi svar");
 
         await Finish(lead);
-        Assert.Equal(12, tapsToAsk + lead.Taps);
+        Assert.Equal(11, tapsToAsk + lead.Taps);
         var letter = await WordFile(lead);
         await lead.Page.GotoAsync(lead.Home);
         await lead.Shows("Svaret er ferdig. Send det");
@@ -85,7 +87,6 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
     private async Task Ask(Phone lead)
     {
         var today = NorwegianDates.Local(server.Clock.Now).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-        await lead.Tap(lead.Page.Locator("nav summary").First);
         await lead.Follow("Felles tekster");
         await lead.Follow("Ny høring");
         await Assertions.Expect(lead.Page.Locator("[name=tittel]")).ToBeFocusedAsync();

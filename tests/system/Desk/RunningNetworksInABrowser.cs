@@ -119,7 +119,7 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
     private async Task RunsALearningNetwork()
     {
         await As(Association);
-        await Follow("Bli med i et nettverk, eller start et");
+        await Follow("Nettverk");
         await Follow("Start et nettverk");
         await Type("navn", Learning);
         await Type("formal", "Kommunene lærer av hverandre, sammen med folk som har egen erfaring.");

@@ -1,5 +1,4 @@
 using NetworkBackend.Waiting;
-using NetworkBackend.Web.Desk.Tasks;
 
 namespace NetworkBackend.Tests.Desk;
 

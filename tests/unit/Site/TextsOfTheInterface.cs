@@ -37,12 +37,10 @@ public class TextsOfTheInterface
                 && string.IsNullOrWhiteSpace((string?)text.Invoke(null, [words]))
             select $"{text.DeclaringType!.Name}.{text.Name} ({words.Language})"
         );
-        Assert.DoesNotContain(
-            DeskMessages.Tasks.Concat(DeskMessages.Done).Concat(DeskMessages.Refusals).Select(it => it.Value),
-            message =>
-                string.IsNullOrWhiteSpace(message.Bokmal)
-                || string.IsNullOrWhiteSpace(message.Nynorsk)
-                || string.IsNullOrWhiteSpace(message.English)
+        Assert.DoesNotContain(DeskMessages.Done.Concat(DeskMessages.Refusals).Select(it => it.Value), message =>
+            string.IsNullOrWhiteSpace(message.Bokmal)
+            || string.IsNullOrWhiteSpace(message.Nynorsk)
+            || string.IsNullOrWhiteSpace(message.English)
         );
     }
 

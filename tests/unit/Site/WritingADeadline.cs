@@ -30,18 +30,11 @@ public class WritingADeadline
     public void only_the_end_of_a_day_has_no_hour(string instant, string onPages, string inMail, string inLetter)
     {
         var deadline = DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture);
-        var mail = MailText.Of(
-            new("kbt"),
-            _ => "KBT",
-            [new(WaitingTypes.Hearing, "Ny lov", deadline)],
-            "https://network.example",
-            "nb",
-            deadline
-        );
+        var mail = MailAt(deadline).Of([new(WaitingTypes.Hearing, "Ny lov", deadline)]);
         var letter = ResponseDocumentModel.Of(AResponse.Rich with { Day = new(Submitted: false, deadline) });
 
         Assert.Equal(onPages, NorwegianDates.Deadline(deadline, SiteWords.In("nb"), now: deadline));
-        Assert.Contains($"(innen {inMail})", mail.Text, StringComparison.Ordinal);
+        Assert.Contains($"Frist: {inMail}\n", mail.Text, StringComparison.Ordinal);
         Assert.Contains(("Høringsfrist", inLetter), letter.Facts);
     }
 
@@ -51,8 +44,11 @@ public class WritingADeadline
         var now = TestClock.OrdinaryDay;
         WaitingTask task = new(WaitingTypes.RingFirst, "Tur", now.AddMinutes(-5));
 
-        var mail = MailText.Of(new("kbt"), _ => "KBT", [task], "https://network.example", "nb", now);
+        var mail = MailAt(now).Of([task]);
 
-        Assert.Contains("Tur (med en gang)", mail.Text, StringComparison.Ordinal);
+        Assert.Contains("Frist: Med en gang", mail.Text, StringComparison.Ordinal);
     }
+
+    private static MailText MailAt(DateTimeOffset now) =>
+        new(new(new("kbt"), "kari@kbt.example", "nb"), _ => "KBT", "https://network.example", now);
 }

@@ -32,15 +32,6 @@ internal static class AccountHelp
                     $"Senere velger du **{words.MailMeALink}** når du skal logge inn, også på en annen enhet.",
                     $"Seinare vel du **{words.MailMeALink}** når du skal logge inn, òg på ei anna eining.",
                     $"Later, choose **{words.MailMeALink}** when you sign in, also on another device."]),
-            new(words["Signere uten passnøkkel", "Signere utan passnøkkel", "Sign without a passkey"],
-                words[
-                    "Sender nettstedet e-post, kan ledere bekrefte adressen sin rett etter at de har logget inn.",
-                    "Sender nettstaden e-post, kan leiarar stadfeste adressa si rett etter at dei har logga inn.",
-                    "If the site sends e-mail, leaders can confirm their address just after they sign in."],
-                words[
-                    $"Når du senere skal signere, velger du **{words.MailMeALink}**. Åpne den i samme nettleser.",
-                    $"Når du seinare skal signere, vel du **{words.MailMeALink}**. Opne henne i same nettlesar.",
-                    $"When you sign later, choose **{words.MailMeALink}**. Open it in the same browser."]),
             new(words[
                 "Logge ut en telefon du har mistet",
                 "Logge ut ein telefon du har mista",

@@ -42,10 +42,7 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
         new("accountPage", "GET", DeskLinks.Routes.Account, Role.Reader, Show),
         new("askToMakePasskey", "POST", DeskLinks.Routes.Account.PasskeyChallenge, Role.Reader, AskForPasskey) { NeedsRecentSignIn = true },
         new("addPasskey", "POST", DeskLinks.Routes.Account.Passkey, Role.Reader, AddPasskey) { NeedsRecentSignIn = true },
-        new("chooseMail", "POST", DeskLinks.Routes.Account.Mail, Role.Reader, ChooseMail)
-        {
-            Buttons = [AccountButtons.ConfirmAddress],
-        },
+        new("chooseMail", "POST", DeskLinks.Routes.Account.Mail, Role.Reader, ChooseMail),
         new("signOutElsewhere", "POST", DeskLinks.Routes.Account, Role.Reader, SignOutElsewhere),
     ];
 
@@ -76,26 +73,9 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
             request.At.Words.Language
         );
         var chosen = await grains.Attention.ChooseMail(request.By, request.Organisation, choice, cancellation);
-        if (chosen.Succeeded && request.Button == AccountButtons.ConfirmAddress)
-        {
-            return await ConfirmAddress(request, cancellation);
-        }
-
         return chosen.Succeeded
             ? DeskResponse.To(request.At.Links.Account, SharedMessages.Saved)
             : await Show(request.With(chosen.Refusal), cancellation);
-    }
-
-    private async Task<DeskResponse> ConfirmAddress(DeskRequest request, CancellationToken cancellation)
-    {
-        MailedLinkTarget target = new(MailedLinkPurpose.ConfirmAddress, request.At.Home);
-        var sent = await grains.MailedLinks.Send(request.By, target, cancellation);
-        if (!sent.Succeeded)
-        {
-            return await Show(request.With(sent.Refusal), cancellation);
-        }
-
-        return DeskResponse.To(request.At.Links.Account, SignInMessages.ConfirmationLinkSent);
     }
 
     /// <summary>Starts the registration of a passkey.</summary>

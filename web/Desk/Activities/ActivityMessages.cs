@@ -56,61 +56,6 @@ internal sealed class ActivityMessages : IDeskMessages
         "Beskjeden er på veg til alle med e-post.",
         "The message is on its way to everyone with an e-mail address.");
 
-    public ImmutableArray<DeskMessage> Tasks =>
-    [
-        new(
-            "activity.untold",
-            "Ring og si fra om en endring",
-            "Ring og sei frå om ei endring",
-            "Ring to tell people about a change"),
-        new(
-            "activity.duplicate",
-            "Påmeldt to ganger? Snakk med personen før dere melder av",
-            "Påmeld to gonger? Snakk med personen før de melder av",
-            "Signed up twice? Talk to them before you cancel either"),
-        new(
-            "agenda.ring_first",
-            "Folk blir bedt om å ringe først. Si hva som gjelder",
-            "Folk blir bedne om å ringje først. Sei kva som gjeld",
-            "People are asked to ring first. Say what applies"),
-        new("agenda.named_partner", "Dere står som partner", "De står som partnar", "You are named as a partner"),
-        new(
-            "agenda.named_host",
-            "Andre inviterer folk til huset deres",
-            "Andre inviterer folk til huset dykkar",
-            "Others invite people to your centre"),
-        new(
-            "agenda.house_not_needed",
-            "Dette blir ikke hos dere som planlagt",
-            "Dette blir ikkje hos dykk som planlagt",
-            "This will not be at your centre as planned"),
-        new(
-            "agenda.unclear",
-            "Si hvor det er, og hvem som kan komme",
-            "Sei kvar det er, og kven som kan kome",
-            "Say where it is, and who can come"),
-        new(
-            "activity.call",
-            "Ring og si at det er en ledig plass",
-            "Ring og sei at det er ein ledig plass",
-            "Ring to say that a seat is free"),
-        new(
-            "activity.unheard",
-            "Ring dem som ikke har fått e-post",
-            "Ring dei som ikkje har fått e-post",
-            "Ring those who did not get the e-mail"),
-        new(
-            "activity.reshaped",
-            "En aktivitet dere arrangerer, er endret",
-            "Ein aktivitet de arrangerer, er endra",
-            "An activity that you organise has changed"),
-        new(
-            "activity.invited",
-            "Vil dere være med og arrangere?",
-            "Vil de vere med og arrangere?",
-            "Will you help to organise this?"),
-    ];
-
     public ImmutableArray<DeskMessage> Refusals =>
     [
         new(

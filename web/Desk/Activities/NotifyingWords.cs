@@ -59,7 +59,6 @@ internal static class NotifyingWords
             "På ein stengd eller avlyst dag ber vi dei påmelde ringje først. Blir ikkje aktiviteten noko av, må arrangøren avlyse han òg.",
             "On a closed or cancelled day, we ask those who signed up to ring first. If the activity is off, its organiser must cancel it too."];
 
-        public string DueAtOnce => words["Med en gang", "Med ein gong", "At once"];
         public string SignUpHasClosed => words["Påmeldingen er stengt", "Påmeldinga er stengd", "Sign-up has closed"];
         public string SignUpDayHasPassed => words[
             "Siste dag for påmelding har vært. Se på årstallet, og velg i dag eller senere.",

@@ -21,11 +21,8 @@ internal sealed record DeskPage(string Name, string Method, string Pattern, Role
     /// <summary>The name of the organisation in the route pattern.</summary>
     public const string OrganisationValue = "organisation";
 
-    /// <summary>True if it requires a recent sign-in, because it shows participants or binds the organisation.</summary>
+    /// <summary>True if it requires a recent sign-in, because it shows participants or changes who has access.</summary>
     public bool NeedsRecentSignIn { get; init; }
-
-    /// <summary>True for the answer to a joint text, where a link by e-mail stands in for a recent sign-in.</summary>
-    public bool AcceptsMailedLink { get; init; }
 
     /// <summary>The name of the form's buttons.</summary>
     public string ButtonName { get; init; } = "knapp";

@@ -17,21 +17,6 @@ internal sealed class NetworkMessages : IDeskMessages
     public static DeskMessage Removed { get; } =
         new("tatt-ut", "Tatt ut av nettverket.", "Teke ut av nettverket.", "Removed from the network.");
 
-    public ImmutableArray<DeskMessage> Tasks =>
-    [
-        new(
-            "membership.invited",
-            "Vil dere være med i nettverket?",
-            "Vil de vere med i nettverket?",
-            "Will you join the network?"),
-        new(
-            "membership.applied",
-            "Noen søker om å bli med",
-            "Nokon søkjer om å bli med",
-            "Someone has applied to join"),
-        new("network.removed", "Tatt ut av et nettverk", "Teke ut av eit nettverk", "Removed from a network"),
-    ];
-
     public ImmutableArray<DeskMessage> Refusals =>
     [
         new(

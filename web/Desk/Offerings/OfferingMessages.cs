@@ -63,8 +63,6 @@ internal sealed class OfferingMessages : IDeskMessages
         "Angra. Dagen er som vanleg igjen.",
         "Undone. The day is back to normal.");
 
-    public ImmutableArray<DeskMessage> Tasks => [new("offering.unchecked", "Stemmer dette fortsatt?", "Stemmer dette framleis?", "Is this still right?")];
-
     public ImmutableArray<DeskMessage> Refusals =>
     [
         new("offering.not_the_host", "Tilbudet er ikke hos dere.", "Tilbodet er ikkje hos dykk.", "It is not at your centre."),

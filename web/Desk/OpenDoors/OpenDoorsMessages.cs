@@ -12,17 +12,6 @@ internal sealed class OpenDoorsMessages : IDeskMessages
     "Lagra. Nettsida seier at de har stengt då.",
     "Saved. The site says that you are closed then.");
 
-    public ImmutableArray<DeskMessage> Tasks =>
-    [
-        new("hours.season", "Er dere åpne disse dagene?", "Er de opne desse dagane?", "Are you open on these days?"),
-        new(
-            "hours.unchecked",
-            "Åpningstidene bør sjekkes",
-            "Opningstidene bør sjekkast",
-            "The opening hours need checking"),
-        new("hours.contact", "Hva er riktig?", "Kva er rett?", "Which is right?"),
-    ];
-
     public ImmutableArray<DeskMessage> Refusals =>
     [
         new(

@@ -6,20 +6,6 @@ namespace NetworkBackend.Web.Desk.Recommendations;
 /// <summary>What the desk says about recommendations.</summary>
 internal sealed class RecommendationMessages : IDeskMessages
 {
-    public ImmutableArray<DeskMessage> Tasks =>
-    [
-        new(
-            "recommendations.unanswered",
-            "Hva vil dere gjøre med anbefalingene?",
-            "Kva vil de gjere med tilrådingane?",
-            "What will you do about the recommendations?"),
-        new(
-            "recommendations.again",
-            "Se på anbefalingene igjen",
-            "Sjå på tilrådingane att",
-            "Look at the recommendations again"),
-    ];
-
     public ImmutableArray<DeskMessage> Refusals =>
     [
         new("recommendations.no_text", "Skriv teksten først.", "Skriv teksten først.", "Write the text first."),

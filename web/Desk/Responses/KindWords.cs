@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using NetworkBackend.Consultations;
-using NetworkBackend.Waiting;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Responses;
@@ -232,40 +231,6 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Det blir ikkje noko felles notat.",
             "There will be no joint notes."],
         _ => words.StateOf(response.State),
-    };
-
-    public string TaskOf(string type) => (kind, type) switch
-    {
-        (JointTextKind.OpEd, WaitingTypes.Hearing) => words[
-            "Velg hvem som skriver kronikken",
-            "Vel kven som skriv kronikken",
-            "Choose who writes the op-ed"],
-        (JointTextKind.OpEd, WaitingTypes.Sent) => words["Kronikken er trykt", "Kronikken er trykt", "The op-ed is printed"],
-        (JointTextKind.OpEd, WaitingTypes.Section) => words["Skriv på kronikken", "Skriv på kronikken", "Help write the op-ed"],
-        (JointTextKind.OpEd, WaitingTypes.Signature) => words[
-            "Les kronikken og svar", "Les kronikken og svar", "Read the op-ed and answer"],
-        (JointTextKind.OpEd, WaitingTypes.Submission) => words[
-            "Send kronikken til avisen, og si fra når den er trykt",
-            "Send kronikken til avisa, og sei frå når han er trykt",
-            "Send the op-ed to the newspaper, and say when it is printed"],
-        (JointTextKind.OralHearing, WaitingTypes.Hearing) => words[
-            "Vil dere delta i denne muntlige høringen?",
-            "Vil de delta i denne munnlege høyringa?",
-            "Will you take part in this oral hearing?"],
-        (JointTextKind.OralHearing, WaitingTypes.Section) => words[
-            "Skriv på notatet til høringen",
-            "Skriv på notatet til høyringa",
-            "Help write the notes for the hearing"],
-        (JointTextKind.OralHearing, WaitingTypes.Signature) => words[
-            "Les notatet til høringen og svar",
-            "Les notatet til høyringa og svar",
-            "Read the notes for the hearing and answer"],
-        (JointTextKind.OralHearing, WaitingTypes.Submission) => Submit,
-        (JointTextKind.OralHearing, WaitingTypes.Sending) => words[
-            "Notatet er ferdig. Send det, og si fra her",
-            "Notatet er ferdig. Send det, og sei frå her",
-            "The notes are ready. Send them, and say so here"],
-        _ => words.TaskOf(type),
     };
 
     private string IfOral(string otherwise, string oralHearing) => Pick(otherwise, otherwise, oralHearing);

@@ -46,10 +46,6 @@ internal static class PartyWords
             $"Spør alle de andre sentrene i {network} ({others})",
             $"Spør alle dei andre sentera i {network} ({others})",
             $"Ask all other centres of {network} ({others})"];
-        public string LeadAsks(string lead) => words[
-            $"{lead} spør. Svar så snart dere kan, for de kan gjøre teksten ferdig før fristen.",
-            $"{lead} spør. Svar så snart de kan, for dei kan gjere teksten ferdig før fristen.",
-            $"{lead} is asking. Answer as soon as you can, because they may finish the text before the deadline."];
         public string WhoElseTakesPart => words[
             "Hvem skal også være med?",
             "Kven skal òg vere med?",
@@ -86,7 +82,8 @@ internal static class PartyWords
             "Då gjeld ikkje signaturen dykkar, og de ser ikkje teksten lenger. Det de har skrive, blir ståande.",
             "Your signature then no longer counts, and you no longer see the text. What you have written stays."];
         public string LeaveText => words["Vi trekker oss", "Vi trekkjer oss", "We are leaving"];
-        public string HearingIsAt => words["Høringen er", "Høyringa er", "The hearing is on"];
+        public string ReadTheirAnswer => words["Les hva de svarte", "Les kva dei svarte", "Read what they answered"];
+        public string WeHaveSeenIt => words["Vi har sett det", "Vi har sett det", "We have seen it"];
         public string WhoSpeaks => words["Hvem har ordet?", "Kven har ordet?", "Who speaks?"];
         public string OnlySignersSpeak => words[
             "Notatet nevner bare dem som har signert.",
@@ -124,6 +121,18 @@ internal static class PartyWords
                 "Høringen blir likevel noe av.",
                 "Høyringa blir likevel noko av.",
                 "The hearing goes ahead after all."],
+            PartyChangeKind.AmendmentAccepted => words[
+                $"{name} har godtatt forslaget deres.",
+                $"{name} har godteke forslaget dykkar.",
+                $"{name} has accepted your suggestion."],
+            PartyChangeKind.AmendmentRejected => words[
+                $"{name} har avvist forslaget deres.",
+                $"{name} har avvist forslaget dykkar.",
+                $"{name} has rejected your suggestion."],
+            PartyChangeKind.ThreadResolved => words[
+                $"{name} har avsluttet samtalen om kommentaren deres.",
+                $"{name} har avslutta samtalen om kommentaren dykkar.",
+                $"{name} has closed the discussion of your comment."],
             _ => words[
                 $"{name} leder arbeidet nå.",
                 $"{name} leier arbeidet no.",

@@ -125,6 +125,8 @@ internal static class ResponseWords
         public string MayBePublished => words["Dette kan stå", "Dette kan stå", "This can stay"];
         public string HasAnswered => words["har svart", "har svart", "has answered"];
         public string HasNotAnswered => words["har ikke svart", "har ikkje svart", "has not answered"];
+        public string AnswersMissing(int count) => words[
+            $"Mangler svar ({count})", $"Manglar svar ({count})", $"Answers missing ({count})"];
         public string TextChangedSince => words[
             "teksten er endret siden", "teksten er endra sidan", "the text has changed since"];
         public string NextStep => words["Neste steg", "Neste steg", "Next step"];

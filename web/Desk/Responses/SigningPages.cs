@@ -14,11 +14,7 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
     public ImmutableArray<DeskPage> Pages =>
         [
             new("signingPage", "GET", ResponseLinks.Route.Sign, Role.Leader, page.Show),
-            new("sign", "POST", ResponseLinks.Route.Sign, Role.Leader, With<ConsultationId>(Judge))
-            {
-                NeedsRecentSignIn = true,
-                AcceptsMailedLink = true,
-            },
+            new("sign", "POST", ResponseLinks.Route.Sign, Role.Leader, With<ConsultationId>(Judge)),
         ];
 
     private async Task<DeskResponse> Judge(DeskRequest request, ConsultationId id, CancellationToken cancellation)

@@ -15,18 +15,6 @@ internal sealed class SignInMessages : IDeskMessages
     public static DeskMessage SignedOut { get; } =
         new("ute", "Du er logget ut.", "Du er logga ut.", "You are signed out.");
 
-    public static DeskMessage ConfirmationLinkSent { get; } = new(
-        "adresselenke-sendt",
-        "Vi sender deg en e-post. Åpne lenken i denne nettleseren innen 15 minutter.",
-        "Vi sender deg ein e-post. Opne lenka i denne nettlesaren innan 15 minutt.",
-        "We are sending you an e-mail. Open the link in this browser within 15 minutes.");
-
-    public static DeskMessage AddressConfirmed { get; } = new(
-        "adresse-bekreftet",
-        "E-postadressen er bekreftet.",
-        "E-postadressa er stadfesta.",
-        "Your e-mail address is confirmed.");
-
     public static DeskMessage SignInAddressSet { get; } = new(
         "innloggingsadresse",
         "Nå kan du logge inn med e-post, også på andre enheter.",
@@ -38,18 +26,6 @@ internal sealed class SignInMessages : IDeskMessages
         "Innloggingsadressen er fjernet.",
         "Innloggingsadressa er fjerna.",
         "The sign-in address is removed.");
-
-    public static DeskMessage AnswerLinkSent { get; } = new(
-        "svarlenke-sendt",
-        "Svaret er ikke sendt ennå. Du får en lenke på e-post. Åpne den her innen 15 minutter.",
-        "Svaret er ikkje sendt enno. Du får ei lenke på e-post. Opne henne her innan 15 minutt.",
-        "Your answer is not sent yet. You will get a link by e-mail. Open it here within 15 minutes.");
-
-    public static DeskMessage MayAnswer { get; } = new(
-        "kan-svare",
-        "Ett steg igjen: Se over svaret under teksten, og send det innen 15 minutter.",
-        "Eitt steg att: Sjå over svaret under teksten, og send det innan 15 minutt.",
-        "One step is left: check your answer below the text, and send it within 15 minutes.");
 
     public ImmutableArray<DeskMessage> Refusals =>
     [
@@ -83,11 +59,6 @@ internal sealed class SignInMessages : IDeskMessages
             "Logg inn på nytt med passnøkkel eller lenke før du bekrefter adressen.",
             "Logg inn på nytt med passnøkkel eller lenke før du stadfestar adressa.",
             "Sign in again with a passkey or a link before you confirm the address."),
-        new(
-            "mail.unconfirmed",
-            "E-postadressen er ikke bekreftet. Logg inn på nytt, og bekreft den under Meg.",
-            "E-postadressa er ikkje stadfesta. Logg inn på nytt, og stadfest henne under Meg.",
-            "Your e-mail address is not confirmed. Sign in again, and confirm it under Me."),
         new(
             "mail.link_ended",
             "Lenken er brukt eller for gammel. Bruk den nyeste e-posten, eller be om en ny lenke.",

@@ -5,7 +5,6 @@ using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.SignInByMail;
-using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.SignIn;
@@ -30,12 +29,6 @@ public sealed record SignInModel(string Code, string Wanted)
 /// <param name="HasPasskey">True if the caller has a passkey for this organisation.</param>
 public sealed record ConfirmModel(string Wanted, bool HasPasskey)
 {
-    /// <summary>True if the caller has typed an answer to a joint text, which is kept.</summary>
-    public bool HasAnswer { get; init; }
-
-    /// <summary>The confirmed address for a link that only answers; null if no such link would help.</summary>
-    public string? Address { get; init; }
-
     /// <summary>The address that can get a sign-in link; null if there is none.</summary>
     public string? SignInAddress { get; init; }
 }
@@ -45,8 +38,6 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
 {
     /// <summary>The field with the organisation of the session to confirm; empty for the installation.</summary>
     public const string ConfirmedSession = "okt";
-
-    private const string CodeParameter = "kode=";
 
     public ImmutableArray<DeskPage> Pages =>
         [
@@ -101,11 +92,7 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
 
     private async Task<DeskResponse> SignIn(DeskRequest request, CancellationToken cancellation)
     {
-        // People can also paste the complete link, or only its code.
-        var typed = request.Line("kode", 500);
-        var code = typed.LastIndexOf(CodeParameter, StringComparison.Ordinal) is >= 0 and var at
-            ? typed[(at + CodeParameter.Length)..]
-            : typed;
+        var code = PastedLink.CodeIn(request.Line("kode", PastedLink.MaxLength));
         if (KeyId.In(code) is not { } id)
         {
             return await Refused(request);
@@ -133,29 +120,15 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     /// <summary>Asks somebody who is signed in to confirm who they are.</summary>
     public async Task<DeskResponse> Confirm(DeskPage page, DeskRequest request, CancellationToken cancellation)
     {
-        var ownPasskeys = await passkeys.Of(request.By, cancellation);
-        var ownAddress = await grains.SignInAddresses.Own(request.By, cancellation);
-        ConfirmModel model = new(request.Path, HasPasskey: !ownPasskeys.IsEmpty) { SignInAddress = ownAddress.Usable };
-        if (page.Method == "GET")
-        {
-            return await renderer.Desk<ConfirmPage>(request.At, model);
-        }
-
-        if (!page.AcceptsMailedLink || FormOrigin.In(request) is not { } origin)
+        if (page.Method != "GET")
         {
             return await renderer.Desk<SessionExpiredPage>(request.At, request);
         }
 
-        var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
-        return await renderer.Desk<ConfirmPage>(
-            request.At,
-            model with
-            {
-                Wanted = origin.Page,
-                HasAnswer = true,
-                Address = mail is { IsAvailable: true, IsConfirmed: true } ? mail.Address : null,
-            }
-        );
+        var ownPasskeys = await passkeys.Of(request.By, cancellation);
+        var ownAddress = await grains.SignInAddresses.Own(request.By, cancellation);
+        ConfirmModel model = new(request.Path, HasPasskey: !ownPasskeys.IsEmpty) { SignInAddress = ownAddress.Usable };
+        return await renderer.Desk<ConfirmPage>(request.At, model);
     }
 
     /// <summary>Starts a sign-in with a passkey. Only one for the same organisation can confirm a session.</summary>

@@ -12,9 +12,5 @@ internal static class SignInPaths
     extension(DeskLinks links)
     {
         public string SignOut => $"{links.Home}/logg-ut";
-
-        public string MailedLink => $"{links.Home}/bekreft";
-
-        public string SendMailedLink => $"{links.MailedLink}/send";
     }
 }

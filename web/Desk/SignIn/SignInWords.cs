@@ -30,9 +30,9 @@ internal static class SignInWords
             "Skriv kven folk kan kontakte i nettverket. Leiarar som ikkje kjem inn, får sjå det.",
             "Say whom people can contact in the network. Leaders who are locked out will see it."];
         public string WithoutPasskey => words[
-            "Uten passnøkkel trenger du en ny lenke etter 12 timer for å se hvem som kommer, signere, legge til kolleger eller lage passnøkkelen.",
-            "Utan passnøkkel treng du ei ny lenke etter 12 timar for å sjå kven som kjem, signere, leggje til kollegaer eller lage passnøkkelen.",
-            "Without a passkey, you need a new link after 12 hours to see who is coming, sign, add colleagues or create the passkey."];
+            "Uten passnøkkel trenger du en ny lenke etter 12 timer for å se hvem som kommer, legge til kolleger eller lage passnøkkelen.",
+            "Utan passnøkkel treng du ei ny lenke etter 12 timar for å sjå kven som kjem, leggje til kollegaer eller lage passnøkkelen.",
+            "Without a passkey, you need a new link after 12 hours to see who is coming, add colleagues or create the passkey."];
         public string SignIn => words["Logg inn", "Logg inn", "Sign in"];
         public string SignInHere => words[
             "Trykk på knappen for å logge inn på denne enheten.",
@@ -97,9 +97,9 @@ internal static class SignInWords
         public string UsePasskey => words["Logg inn med passnøkkel", "Logg inn med passnøkkel", "Sign in with a passkey"];
         public string IsItYou => words["Er det deg?", "Er det deg?", "Is it you?"];
         public string IsItYouLead => words[
-            "Det er en stund siden du logget inn. Bekreft at det er deg, før du ser hvem som kommer, eller signerer for senteret.",
-            "Det er ei stund sidan du logga inn. Stadfest at det er deg, før du ser kven som kjem, eller signerer for senteret.",
-            "It is a while since you signed in. Confirm that it is you before you see who is coming, or sign for the centre."];
+            "Det er en stund siden du logget inn. Bekreft at det er deg, før du ser hvem som kommer, eller endrer hvem som har tilgang.",
+            "Det er ei stund sidan du logga inn. Stadfest at det er deg, før du ser kven som kjem, eller endrar kven som har tilgang.",
+            "It is a while since you signed in. Confirm that it is you before you see who is coming, or change who has access."];
 
         /// <summary>Above the button that uses the link.</summary>
         public string LinkIsFor(string organisation) => words[

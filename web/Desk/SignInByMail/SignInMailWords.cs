@@ -81,13 +81,13 @@ internal static class SignInMailWords
             "Enter one e-mail address."];
         public string CheckYourMail => words["Sjekk e-posten din", "Sjekk e-posten din", "Check your e-mail"];
         public string LinkComesIfKnown => words[
-            "Hvis dette er innloggingsadressen din, sender vi en lenke dit. Åpne den innen 15 minutter.",
-            "Om dette er innloggingsadressa di, sender vi ei lenke dit. Opne henne innan 15 minutt.",
-            "If this is your sign-in address, we are sending a link to it. Open it within 15 minutes."];
-        public string UseEarlierLink => words[
-            "Se i søppelposten. Har du fått en lenke som fortsatt virker, bruker du den.",
-            "Sjå i søppelposten. Har du fått ei lenke som framleis verkar, bruker du henne.",
-            "Look in your spam folder. If you already have a link that still works, use that one."];
+            "Hvis dette er innloggingsadressen din, sender vi en lenke dit.",
+            "Om dette er innloggingsadressa di, sender vi ei lenke dit.",
+            "If this is your sign-in address, we are sending a link to it."];
+        public string CheckSpamOrAskAgain => words[
+            "Se i søppelposten. Etter ett minutt kan du be om lenken igjen, opptil ti ganger i døgnet.",
+            "Sjå i søppelposten. Etter eitt minutt kan du be om lenka att, opptil ti gonger i døgnet.",
+            "Look in your spam folder. After a minute you can ask for the link again, up to ten times a day."];
         public string AskALeaderInstead => words[
             "Har du ikke valgt en innloggingsadresse? Be en leder på senteret ditt om en lenke.",
             "Har du ikkje valt ei innloggingsadresse? Be ein leiar på senteret ditt om ei lenke.",
@@ -109,9 +109,9 @@ internal static class SignInMailWords
             $"Vil du logge inn på ei anna eining? Opne {page} der, og skriv innloggingsadressa di.",
             $"To sign in on another device, open {page} there, and enter your sign-in address."];
         public string LinkComesTo(string address) => words[
-            $"Vi sender en lenke til {address}. Åpne den innen 15 minutter.",
-            $"Vi sender ei lenke til {address}. Opne henne innan 15 minutt.",
-            $"We are sending a link to {address}. Open it within 15 minutes."];
+            $"Vi sender en lenke til {address}.",
+            $"Vi sender ei lenke til {address}.",
+            $"We are sending a link to {address}."];
         public string OpenLinkSentTo(string address) => words[
             $"Vi sender en lenke til {address}. Åpne den innen 15 minutter, i nettleseren der du ba om den.",
             $"Vi sender ei lenke til {address}. Opne henne innan 15 minutt, i nettlesaren der du bad om henne.",

@@ -18,22 +18,6 @@ internal sealed class SourceMessages : IDeskMessages
         "Kjelda er fjerna. Sakene nedanfor blir ståande til de trekkjer dei tilbake. Saker de har sletta, kan kome tilbake med ei ny kjelde.",
         "The source is removed. The updates below stay until you withdraw them. Updates that you have erased can return with a new source.");
 
-    public ImmutableArray<DeskMessage> Tasks =>
-    [
-        new(
-            "source.item_held",
-            "Importert sak som ikke er publisert",
-            "Importert sak som ikkje er publisert",
-            "An imported update is not published"),
-        new("source.failing", "En kilde kan ikke leses", "Ei kjelde kan ikkje lesast", "A source cannot be read"),
-        new(
-            "source.silent",
-            "En kilde har ikke hatt noe nytt på lenge",
-            "Ei kjelde har ikkje hatt noko nytt på lenge",
-            "A source has had nothing new for a long time"),
-        new("source.stopped", "En kilde er borte", "Ei kjelde er borte", "A source is gone"),
-    ];
-
     public ImmutableArray<DeskMessage> Refusals =>
     [
         new(

@@ -54,23 +54,6 @@ internal sealed class UpdateMessages : IDeskMessages
     public static DeskMessage Withdrawn { get; } =
         new("trukket", "Saken er trukket tilbake.", "Saka er trekt tilbake.", "The update is withdrawn.");
 
-    public ImmutableArray<DeskMessage> Tasks =>
-    [
-        new("update.invited", "Står dere bak dette?", "Står de bak dette?", "Do you stand behind this?"),
-        new(
-            "update.changed",
-            "Nytt innhold. Står dere bak det også?",
-            "Nytt innhald. Står de bak det òg?",
-            "New content. Do you stand behind that too?"),
-        new("update.answered", "Svar på saken deres", "Svar på saka dykkar", "An answer about your update"),
-        new(
-            "update.corrected",
-            "Rettet sak med navnet deres",
-            "Retta sak med namnet dykkar",
-            "A corrected update with your name on it"),
-        new("update.draft", "Utkast", "Utkast", "Draft"),
-    ];
-
     public ImmutableArray<DeskMessage> Refusals =>
     [
         new(

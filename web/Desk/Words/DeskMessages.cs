@@ -10,11 +10,8 @@ internal sealed record DeskMessage(string Key, string Bokmal, string Nynorsk, st
 /// <summary>What the desk says about a concept, by key. Found by type.</summary>
 internal interface IDeskMessages
 {
-    /// <summary>The descriptions of tasks, by type.</summary>
-    ImmutableArray<DeskMessage> Tasks => [];
-
     /// <summary>The error messages, by public error code.</summary>
-    ImmutableArray<DeskMessage> Refusals => [];
+    ImmutableArray<DeskMessage> Refusals { get; }
 }
 
 /// <summary>The messages of all concepts.</summary>
@@ -25,12 +22,9 @@ internal static partial class DeskMessages
     static DeskMessages()
     {
         AddAll(all);
-        Tasks = ByKey(it => it.Tasks);
         Done = SuccessMessages().ToFrozenDictionary(it => it.Key, StringComparer.Ordinal);
-        Refusals = ByKey(it => it.Refusals);
+        Refusals = all.SelectMany(it => it.Refusals).ToFrozenDictionary(it => it.Key, StringComparer.Ordinal);
     }
-
-    public static FrozenDictionary<string, DeskMessage> Tasks { get; }
 
     /// <summary>The success messages, by their key in <see cref="Layout.DeskResponse.DoneParameter"/>.</summary>
     public static FrozenDictionary<string, DeskMessage> Done { get; }
@@ -44,7 +38,4 @@ internal static partial class DeskMessages
     private static partial void AddAll(List<IDeskMessages> messages);
 
     private static void Add<T>(List<IDeskMessages> messages) where T : IDeskMessages, new() => messages.Add(new T());
-
-    private static FrozenDictionary<string, DeskMessage> ByKey(Func<IDeskMessages, ImmutableArray<DeskMessage>> part) =>
-        all.SelectMany(it => part(it)).ToFrozenDictionary(it => it.Key, StringComparer.Ordinal);
 }

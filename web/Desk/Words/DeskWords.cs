@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Waiting;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Words;
 
@@ -127,8 +128,8 @@ public sealed class DeskWords(string language) : InterfaceWords(language)
     public string TheirName => this["Navn", "Namn", "Name"];
     public string Link => this["Lenke", "Lenke", "Link"];
 
-    /// <summary>Returns the description of a task.</summary>
-    public string TaskOf(string type) => Of(DeskMessages.Tasks, type) ?? type;
+    /// <summary>The texts about tasks, which e-mails use too.</summary>
+    internal TaskPhrases ForTasks => new(Language);
 
     /// <summary>Returns the success message for a key in <see cref="DeskResponse.DoneParameter"/>; null for others.</summary>
     public string? DoneOf(string key) => Of(DeskMessages.Done, key);

@@ -7,15 +7,11 @@ internal static class MailedLinkRefusals
 {
     public static Refusal Unavailable { get; } = new(
         RefusalKind.Forbidden, "mail.link_unavailable",
-        "A link by e-mail needs a mail server, and a leader's session at the desk. Sign in again instead.");
+        "A link by e-mail needs a mail server, and a person's own session or sign-in address. Sign in again instead.");
 
     public static Refusal OldSession { get; } = new(
         RefusalKind.Forbidden, "mail.sign_in_again",
         "Confirming an address needs a sign-in within the last 12 hours. Use a passkey or a sign-in link.");
-
-    public static Refusal Unconfirmed { get; } = new(
-        RefusalKind.Conflict, "mail.unconfirmed",
-        "The e-mail address is not confirmed. Sign in again, and confirm it at the desk, under Meg.");
 
     public static Refusal Ended { get; } = new(
         RefusalKind.Gone, "mail.link_ended",

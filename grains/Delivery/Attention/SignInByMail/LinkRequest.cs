@@ -18,6 +18,7 @@ internal sealed record LinkRequest(string? Page, bool IsFromSession, DateTimeOff
     private static readonly TimeSpan day = TimeSpan.FromHours(24);
 
     /// <summary>Returns the mailboxes in the same order. Each has a working link: its earlier one, or one with its new key.</summary>
+    /// <remarks>An e-mail is due if the result counts another one.</remarks>
     public Outcome<ImmutableArray<SignInMailbox>> Decide(
         ImmutableArray<SignInMailbox> mailboxes,
         ImmutableArray<KeyId> newKeys
@@ -30,19 +31,21 @@ internal sealed record LinkRequest(string? Page, bool IsFromSession, DateTimeOff
 
         var linked = mailboxes.Zip(newKeys, WithLink).ToImmutableArray();
         var newLink = linked.Select(it => it.Link!).FirstOrDefault(it => newKeys.Contains(it.Key));
-        if (newLink is null)
+        var mails = mailboxes.SelectMany(it => it.Mails).Distinct();
+        var recent = mails.Where(it => (At - it.At).Duration() < day).ToImmutableArray();
+        var wasJustMailed = recent.Any(it => (At - it.At).Duration() < MailedLink.ResendInterval);
+        if (newLink is null && wasJustMailed)
         {
             return linked;
         }
 
-        var mails = mailboxes.SelectMany(it => it.Mails).Distinct();
-        var recent = mails.Where(it => (At - it.At).Duration() < day).ToImmutableArray();
         if (recent.Count(it => it.IsFromSession == IsFromSession) >= MailsPerDay)
         {
             return SignInMailRefusals.DailyLimit;
         }
 
-        var counted = recent.Add(new(newLink.Key, At, IsFromSession));
+        var mailedLink = newLink ?? linked[0].Link!;
+        var counted = recent.Add(new(mailedLink.Key, At, IsFromSession));
         return linked.Select(it => it with { Mails = counted }).ToImmutableArray();
     }
 

@@ -1,4 +1,3 @@
-using NetworkBackend.Attention.MailedLinks;
 using NetworkBackend.Keys;
 using NetworkBackend.Shared.Texts;
 
@@ -20,20 +19,33 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
             "Confirm your sign-in address"
         ];
         var url = $"{post.Site}/desk/{mailbox.Organisation}/innlogging/bekreft?kode={secrets.CodeFor(mailbox)}";
-        return new($"{mailbox.Id}/confirmation", mailbox.Address, subject, LinkMailer.TextOf(subject, url, say));
+        var limits = say[
+            "Lenken virker én gang, i 15 minutter, og bare i nettleseren der du ba om den.",
+            "Lenka verkar éin gong, i 15 minutt, og berre i nettlesaren der du bad om henne.",
+            "The link works once, for 15 minutes, and only in the browser where you asked for it."
+        ];
+        var warning = say[
+            "Har du ikke bedt om den? Da skal du ikke sende den videre til noen.",
+            "Har du ikkje bede om henne? Då skal du ikkje sende henne vidare til nokon.",
+            "If you did not ask for it, do not pass it on to anybody."
+        ];
+        var text = $"{subject}:\n{url}\n\n{limits}\n{warning}\n";
+        return new($"{mailbox.Id}/confirmation", mailbox.Address, subject, text);
     }
 
-    public MailMessage Links(SignInMailbox mailbox, IReadOnlyList<(string Organisation, KeyView Key)> links)
+    public MailMessage Links(
+        SignInMailbox mailbox,
+        IReadOnlyList<(string Organisation, KeyView Key)> links,
+        DateTimeOffset requested
+    )
     {
         Phrases say = new(mailbox.Language);
         var subject = say["Lenke for å logge inn", "Your sign-in link"];
-        var heading = say["Logg inn hos", "Sign in at"];
-        var page = $"{post.Site}/logg-inn?sprak={mailbox.Language}";
-        var list = string.Concat(links.Select(it => $"{heading} {it.Organisation}:\n{page}&kode={it.Key.Secret}\n\n"));
+        var list = string.Concat(links.Select(it => Paragraph(it.Organisation, it.Key, say)));
         var limits = say[
-            "En lenke virker én gang, i 15 minutter fra du ba om den. Åpne den på enheten du vil bruke.",
-            "Ei lenke verkar éin gong, i 15 minutt frå du bad om henne. Opne henne på eininga du vil bruke.",
-            "A link works once, for 15 minutes from when you asked for it. Open it on the device that you want to use."
+            "En lenke virker én gang. Åpne den på enheten du vil bruke.",
+            "Ei lenke verkar éin gong. Opne henne på eininga du vil bruke.",
+            "A link works once. Open it on the device that you want to use."
         ];
         var warning = say[
             "Ikke send denne e-posten videre. Den som har lenken, kan logge inn som deg.",
@@ -45,7 +57,9 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
             "Har du ikkje bede om ei lenke? Då kan du slette e-posten.",
             "If you did not ask for a link, you can delete this e-mail."
         ];
-        var id = string.Join('/', links.Select(it => it.Key.Id));
+
+        // The same links are another message when they are requested again, which mailboxes must not drop as a copy.
+        var id = $"{string.Join('/', links.Select(it => it.Key.Id))}/{requested:O}";
         return new(id, mailbox.Address, subject, $"{list}{limits}\n{warning}\n{unasked}\n");
     }
 
@@ -70,5 +84,18 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
         ];
         var url = $"{post.Site}/desk/{mailbox.Organisation}/kolleger";
         return new($"{mailbox.Id}/replacement", mailbox.Address, subject, $"{fact}\n\n{advice}\n{url}\n");
+    }
+
+    private string Paragraph(string organisation, KeyView link, Phrases say)
+    {
+        var heading = say[$"Logg inn hos {organisation}:", $"Sign in at {organisation}:"];
+        var url = $"{post.Site}/logg-inn?sprak={say.Language}&kode={link.Secret}";
+        var end = MailDates.Time(link.Request.Expires!.Value, say);
+        var limit = say[
+            $"Lenken virker til {end}.",
+            $"Lenka verkar til {end}.",
+            $"The link works until {end}, Norwegian time."
+        ];
+        return $"{heading}\n{url}\n{limit}\n\n";
     }
 }

@@ -28,7 +28,7 @@ internal sealed record RequestedLink(KeyId Key, DateTimeOffset Requested, string
 }
 
 /// <summary>An e-mail with sign-in links, which counts towards a daily limit.</summary>
-/// <param name="Link">A link that was new in it. This tells apart e-mails of the same instant.</param>
+/// <param name="Link">One of its links, a new one if it had any. This tells apart e-mails of the same instant.</param>
 /// <param name="At">When it was requested.</param>
 /// <param name="IsFromSession">True if a session of the address's owner requested it.</param>
 internal sealed record CountedMail(KeyId Link, DateTimeOffset At, bool IsFromSession);
@@ -61,7 +61,7 @@ internal sealed record SignInMailbox(SignInAddressId Id, PersonId Person, Organi
         earlier.State == SignInAddressState.Pending
         && earlier.Session == Session
         && earlier.Address == Address
-        && (At - earlier.At).Duration() < StaffMailbox.ResendInterval;
+        && (At - earlier.At).Duration() < MailedLink.ResendInterval;
 
     /// <summary>True if one of the addresses leads to the same mailbox, as <c>post+kari@</c> and <c>post@</c> do.</summary>
     public bool SharesMailboxWith(IEnumerable<string> addresses) =>

@@ -55,21 +55,22 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
         return store.TryWrite([withdraw with { Erases = true }, insert, mail], pending.At, cancellation);
     }
 
-    /// <summary>Stores the links of one address, and queues one e-mail if any is new. False if another request came first.</summary>
+    /// <summary>Stores the links of one address, and queues the e-mail that was counted. False if another request came first.</summary>
     public async Task<bool> TryReplace(
         ImmutableArray<SignInMailbox> before,
         ImmutableArray<SignInMailbox> after,
         CancellationToken cancellation
     )
     {
-        var links = before.Zip(after, (earlier, later) => (Before: earlier.Link, After: later.Link)).ToArray();
-        if (links.All(it => it.Before == it.After))
+        var isMailDue = !before[0].Mails.SequenceEqual(after[0].Mails);
+        var hasSameLinks = before.Select(it => it.Link).SequenceEqual(after.Select(it => it.Link));
+        if (hasSameLinks && !isMailDue)
         {
             return true;
         }
 
         var rows = before.Zip(after, Update).ToImmutableArray();
-        if (links.Any(it => it.Before?.Key != it.After?.Key))
+        if (isMailDue)
         {
             rows = rows.Add(MailQueue.Add(after[0].Id.Value, SignInMailer.Links, clock.Now()));
         }
@@ -113,6 +114,7 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
             UPDATE sign_in_address SET link = {after.Link!.Key.Value}, link_requested = {after.Link.Requested},
               link_page = {after.Link.Page}, mails = {JournalJson.Write(after.Mails)}
             WHERE id = {before.Id.Value} AND state = 'confirmed' AND COALESCE(link, '') = {before.Link?.Key.Value ?? ""}
+              AND mails = {JournalJson.Write(before.Mails)}
             """,
             Changed
         );

@@ -35,7 +35,7 @@ internal sealed class SignInMailer(
                 texts.Confirmation(mailbox),
                 []
             ),
-            Links => await WriteLinks(mailbox, cancellation),
+            Links => await WriteLinks(mailbox, mail.At, cancellation),
             Replacement => new(
                 texts.Replacement(mailbox, await NameOf(mailbox, cancellation)),
                 [SignInAddressRows.Delete(mailbox.Id)]
@@ -44,7 +44,11 @@ internal sealed class SignInMailer(
         };
     }
 
-    private async Task<WrittenMail> WriteLinks(SignInMailbox addressee, CancellationToken cancellation)
+    private async Task<WrittenMail> WriteLinks(
+        SignInMailbox addressee,
+        DateTimeOffset requested,
+        CancellationToken cancellation
+    )
     {
         List<(string Organisation, KeyView Key)> links = [];
         foreach (var mailbox in await policy.Recipients(addressee.Address, cancellation))
@@ -55,7 +59,7 @@ internal sealed class SignInMailer(
             }
         }
 
-        return links is [] ? WrittenMail.Unneeded : new(texts.Links(addressee, links), []);
+        return links is [] ? WrittenMail.Unneeded : new(texts.Links(addressee, links, requested), []);
     }
 
     /// <summary>Each attempt to send repeats the same command, and so gets the same secret. Null if the link has ended.</summary>

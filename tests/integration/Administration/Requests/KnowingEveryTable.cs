@@ -11,7 +11,7 @@ public class KnowingEveryTable
     private const string NothingToErase = """
         activity_label activity_notice attendance audit_row authority_row change consultation_declined consultation_party consultation_row due erasure
         evaluation_result external_update feed_entry feed_row former_region file_part file_use hearing_seen imported_key installation journal journal_head key_row key_use mail
-        consultation_label follow_up mail_position
+        centre_mail consultation_label follow_up mail_position
         member_change membership membership_row membership_version mention merge_proposal network_count network_removal
         notice offering_row old_address opening_hours organisation organisation_number orleansquery page_text picture_use proceedings_part push_request
         push_subscription push_topic recommendation registration_notice reminder response_amendment response_comment response_section response_submission

@@ -65,19 +65,30 @@ public class DecidingOnSignInMail
         var second = Request(first, new(page, IsFromSession: false, noon.AddMinutes(14))).Value!;
 
         Assert.Equal(first.Link! with { Page = isTaken ? page : "/desk/fyret/meg" }, second.Link);
-        Assert.Single(second.Mails);
     }
 
-    [Theory, InlineData(true), InlineData(false)]
-    public void sessions_and_visitors_each_get_ten_e_mails_in_24_hours(bool isFromSession)
+    [Theory, InlineData(1, 1), InlineData(59, 1), InlineData(60, 2), InlineData(899, 2)]
+    public void a_link_is_mailed_again_after_a_minute(int seconds, int mails)
+    {
+        var first = Request(mailbox, new(Page: null, IsFromSession: false, noon)).Value!;
+
+        var second = Request(first, new(Page: null, IsFromSession: false, noon.AddSeconds(seconds))).Value!;
+
+        Assert.Equal(first.Link, second.Link);
+        Assert.Equal(mails, second.Mails.Length);
+    }
+
+    [Theory, InlineData(true, 60), InlineData(false, 60), InlineData(false, 1)]
+    public void sessions_and_visitors_each_get_ten_e_mails_in_24_hours(bool isFromSession, int minutesApart)
     {
         var used = mailbox;
-        for (var hour = 0; hour < 10; hour++)
+        for (var mail = 0; mail < 10; mail++)
         {
-            used = Request(used, new(Page: null, isFromSession, noon.AddHours(hour))).Value!;
+            used = Request(used, new(Page: null, isFromSession, noon.AddMinutes(mail * minutesApart))).Value!;
         }
 
-        LinkRequest eleventh = new(Page: null, isFromSession, noon.AddHours(23));
+        LinkRequest eleventh = new(Page: null, isFromSession, noon.AddMinutes(10 * minutesApart));
+        Assert.False(Request(used, eleventh with { At = noon.AddHours(23) }).Succeeded);
         Assert.Equal("mail.daily_limit", Request(used, eleventh).Refusal?.Code);
         Assert.True(Request(used, eleventh with { IsFromSession = !isFromSession }).Succeeded);
         Assert.True(Request(used, eleventh with { At = noon.AddHours(24) }).Succeeded);

@@ -1,8 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Attention;
-using NetworkBackend.Members;
-using NetworkBackend.Waiting;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Attention;
@@ -160,24 +158,6 @@ public class WritingMail
             SignUpMail.IsTrue(type, On(activity, Noon.AddDays(daysLater)), registration with { State = state })
         );
 
-    [Theory]
-    [InlineData("nb", "Les høringssvaret og svar: Ny lov"), InlineData("nn", "Les høyringssvaret og svar: Ny lov")]
-    public void tells_staff_what_to_do_about_a_hearing(string language, string line) =>
-        Assert.Contains(
-            line,
-            MailText
-                .Of(
-                    new("kbt"),
-                    _ => "KBT",
-                    [new(WaitingTypes.Signature, "Ny lov")],
-                    "https://network.example",
-                    language,
-                    Noon
-                )
-                .Text,
-            StringComparison.Ordinal
-        );
-
     [Fact]
     public void tells_with_the_new_date_when_the_name_is_erased() =>
         Assert.Contains("slettes 22.9.2026", Of("activity.reshaped").Text, StringComparison.Ordinal);
@@ -204,24 +184,6 @@ public class WritingMail
             Of("registration.offered", registration with { OfferExpires = Noon.AddDays(2) }).Text,
             StringComparison.Ordinal
         );
-
-    [Theory]
-    [InlineData("nb", 1, "Sagatun: 1 ny oppgave"), InlineData("nn", 2, "Sagatun: 2 nye oppgåver")]
-    public void names_no_draft_to_staff(string language, int count, string subject)
-    {
-        var tasks = Enumerable
-            .Repeat(
-                new WaitingTask("update.draft", "Kari Navngitt har blitt rusfri", Update: new("upd-aaaaaaaaaaaa")),
-                count
-            )
-            .ToArray();
-        Assert.Equal(
-            subject,
-            MailText
-                .Of(new OrganisationId("sagatun"), _ => "Sagatun", tasks, "https://network.example", language, Noon)
-                .Subject
-        );
-    }
 
     [Theory]
     [InlineData("registration.signed_up", "Appointment"), InlineData("activity.reshaped", "Changed: appointment")]

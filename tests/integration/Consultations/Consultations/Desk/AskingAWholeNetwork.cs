@@ -109,7 +109,7 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
         await MailToParty();
         (await gateway.Operator.Post($"/v1/consultations/{id}/close", null)).IsStatus(200);
 
-        Assert.Single(await MailToParty(), it => it.Contains("er gitt opp: Ny lov\n", StringComparison.Ordinal));
+        Assert.Single(await MailToParty(), it => it.Contains("er gitt opp\n«Ny lov»\n", StringComparison.Ordinal));
         Assert.Contains("Arbeidet er gitt opp", await FirstPage(), StringComparison.Ordinal);
         await party.Follow("Ny lov");
         await party.Press("Det er greit");

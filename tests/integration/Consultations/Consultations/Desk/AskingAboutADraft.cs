@@ -13,6 +13,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     private const string Draft = "## Kort sagt\n\nVi støtter forslaget.\n\n## Tvang\n\nGunnvor ba om fire uker.";
     private const string Confirm = "Dette kan stå, gå videre";
     private const string Finish = "Lag det ferdige svaret";
+    private const string Decided = "Dere har fått svar på et forslag eller en kommentar";
     private const string Sent = "Vi har sendt svaret";
     private string leadId = "";
     private string partyId = "";
@@ -303,7 +304,92 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
 
         var mailed = (await MailToParty())[earlier.Length..];
         Assert.Equal(messages, mailed.Length);
-        Assert.All(mailed, it => Assert.Contains("Svar på nytt: Ny lov", it, StringComparison.Ordinal));
+        Assert.All(mailed, it => Assert.Contains("Svar på nytt\n«Ny lov»", it, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [
+        InlineData("Avvis", "har avvist forslaget deres.*For kort tid"),
+        InlineData("Godta", "har godtatt forslaget deres")
+    ]
+    [InlineData("Avvis", "har avvist forslaget deres.*For kort tid", Finish, Sent)]
+    public async Task the_author_of_a_suggestion_hears_the_decision(
+        string decision,
+        string notice,
+        params string[] next
+    )
+    {
+        await Ask();
+        await Reload();
+        await party.Follow("Foreslå endring");
+        await party.Press("Foreslå endring", ("tekst-del", $"{Draft} Takk."));
+        await party.Press("Gi svar", ("svar", "Sign"));
+        await Reload();
+
+        await lead.Press(decision, ("grunn", "For kort tid"));
+        foreach (var button in next)
+        {
+            await lead.Press(button);
+        }
+
+        await ReadAndDismiss(notice);
+    }
+
+    [Theory, InlineData(""), InlineData("Det tar vi neste gang")]
+    public async Task the_author_of_a_comment_hears_that_its_thread_is_closed(string reply)
+    {
+        await Ask();
+        await Reload();
+        await party.Press("Send kommentar", ("kommentar", "Hva med kommunene?"));
+        await Reload();
+        var section = $"/v1/consultations/{id}/response/sections/1";
+        var before = await gateway.Operator.Get(section);
+
+        await lead.Press("Ferdig snakket", ("kommentar", reply));
+
+        (await gateway.Operator.Send("GET", section, null, ("If-None-Match", before.Header("ETag")!))).IsStatus(304);
+        await ReadAndDismiss($"har avsluttet samtalen.*{reply}");
+    }
+
+    [Fact]
+    public async Task closing_ones_own_thread_tells_nobody()
+    {
+        await Ask();
+        await Reload();
+        await party.Press("Send kommentar", ("kommentar", "Hva med kommunene?"));
+
+        await party.Press("Ferdig snakket");
+
+        await ShowsNoDecision();
+    }
+
+    [Fact]
+    public async Task missing_answers_are_folded_and_only_the_lead_sees_who_gets_no_mail()
+    {
+        await Ask();
+        await Reload();
+
+        var folds = lead.Page.QuerySelectorAll("details:not([open])");
+        Assert.Single(folds, it => it.TextContent.Contains($"{partyId}: har ikke svart", StringComparison.Ordinal));
+        lead.Shows("Får ikke e-post om dette (1)");
+        party.ShowsNo("Får ikke e-post");
+    }
+
+    private async Task ReadAndDismiss(string notice)
+    {
+        await party.Open($"/desk/{partyId}");
+        Assert.Matches($"(?s)Til orientering.*{Decided}", party.Text);
+        await party.Follow("Ny lov");
+        Assert.Matches($"(?s){leadId} {notice}", party.Text);
+        await party.Press("Vi har sett det");
+        await ShowsNoDecision();
+    }
+
+    private async Task ShowsNoDecision()
+    {
+        await Task.WhenAll(lead.Open($"/desk/{leadId}"), party.Open($"/desk/{partyId}"));
+        lead.ShowsNo(Decided);
+        party.ShowsNo(Decided);
     }
 
     private async Task<string[]> MailToParty()

@@ -38,7 +38,7 @@ public class TellingByMail(RunningGateway gateway)
         await Round();
 
         var mail = Assert.Single(gateway.Post.Sent, it => it.Address == address);
-        Assert.Equal($"{centre}: 1 ny oppgave", mail.Subject);
+        Assert.Equal($"Står dere bak dette? – fra {other}", mail.Subject);
         Assert.Contains(
             $"https://network.example/desk/{centre}/saker/{asked.Text("id")}",
             mail.Text,
@@ -104,5 +104,85 @@ public class TellingByMail(RunningGateway gateway)
         await RunningGateway.Draft(gateway.Operator, other, "Bålkveld", [centre]);
         await Round();
         Assert.DoesNotContain(gateway.Post.Sent, it => it.Address == address);
+    }
+
+    [Fact]
+    public async Task a_request_goes_once_to_the_public_address_also_after_a_refusal()
+    {
+        var (centre, address) = await CentreWithPublicAddress();
+        using var staff = await Visitor.For(gateway, centre);
+        gateway.Post.Refused[address] = MailFault.Message;
+        using var lead = await Ask(centre);
+        Assert.Single(gateway.Post.Tried, address);
+
+        gateway.Post.Refused.Clear();
+        await Wait();
+        await Round();
+        await Round();
+
+        var mail = Assert.Single(gateway.Post.Sent, it => it.Address == address);
+        Assert.DoesNotContain("Bålkveld", mail.Subject + mail.Text, StringComparison.Ordinal);
+        Assert.Contains($"/desk/{centre}/saker/{lead.CurrentId}", mail.Text, StringComparison.Ordinal);
+        lead.ShowsNo("Send som SMS");
+    }
+
+    [Theory, InlineData(false, 0), InlineData(true, 1)]
+    public async Task notifications_replace_the_public_address_unless_they_fail(bool fail, int publicMails)
+    {
+        var (centre, address) = await CentreWithPublicAddress();
+        using var staff = await Visitor.For(gateway, centre);
+        await staff.Follow("Meg");
+        await staff.Press("Lagre", ("epost", $"kari-{address}"), ("epostvalg", "AtOnce"));
+        if (fail)
+        {
+            gateway.Post.Refused[$"kari-{address}"] = MailFault.Refused;
+        }
+
+        using var lead = await Ask(centre);
+        await Round();
+
+        Assert.Equal(publicMails, gateway.Post.Sent.Count(it => it.Address == address));
+        lead.ShowsNo("Send som SMS");
+    }
+
+    [Theory, InlineData(false, 0), InlineData(true, 1)]
+    public async Task the_lead_gets_the_number_of_a_centre_without_staff_or_a_working_address(
+        bool hasStaff,
+        int attempts
+    )
+    {
+        var (centre, address) = await CentreWithPublicAddress();
+        using var staff = hasStaff ? await Visitor.For(gateway, centre) : null;
+        gateway.Post.Refused[address] = MailFault.Refused;
+
+        using var lead = await Ask(centre);
+
+        Assert.Equal(attempts, gateway.Post.Tried.Count(it => it == address));
+        Assert.Matches($"(?s)Får ikke e-post.*{centre}.*40 00 00 00.*Send som SMS", lead.Text);
+    }
+
+    private async Task<(string Centre, string Address)> CentreWithPublicAddress()
+    {
+        var centre = gateway.Name("centre");
+        var contact = new { telephone = "40 00 00 00", email = $"post@{centre}.example" };
+        var profile = new
+        {
+            kind = "local",
+            name = centre,
+            contact,
+        };
+        (await gateway.Operator.Put($"/v1/centres/{centre}", profile, ("If-None-Match", "*"))).IsStatus(201);
+        return (centre, contact.email);
+    }
+
+    /// <summary>Returns the one who asks, on the page of her update, after the mail has been sent.</summary>
+    private async Task<Visitor> Ask(string centre)
+    {
+        var owner = await gateway.Centre();
+        var update = await RunningGateway.Draft(gateway.Operator, owner, "Bålkveld", [centre]);
+        await Round();
+        var lead = await Visitor.For(gateway, owner);
+        await lead.Open($"/desk/{owner}/saker/{update.Text("id")}");
+        return lead;
     }
 }

@@ -42,15 +42,12 @@ public class RefusingWrongWaysIn(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task an_address_that_was_confirmed_for_answers_gets_no_sign_in_link()
+    public async Task an_address_for_notifications_gets_no_sign_in_link()
     {
         using var kari = await StaffMember.SignedIn(gateway);
         await kari.Phone.Follow("Meg");
-        await kari.Phone.Press("Bekreft adressen", ("epost", kari.Inbox.Address));
-        await kari.Phone.Open(await kari.Inbox.NextLink());
-        await kari.Phone.Press("Ja, det er meg");
+        await kari.Phone.Press("Lagre", ("epost", kari.Inbox.Address), ("epostvalg", "AtOnce"));
 
-        kari.Phone.Shows("E-postadressen er bekreftet");
         Assert.Empty(await kari.Inbox.RequestLinks());
     }
 

@@ -71,6 +71,29 @@ public class SigningInByMail(AgeingSessions gateway)
         Assert.True(await kari.Opens(link));
     }
 
+    [Theory, InlineData(1, true), InlineData(2, false)]
+    public async Task asking_again_sends_the_same_link_as_one_new_message(int minutesToOpen, bool works)
+    {
+        using var kari = await StaffMember.WithAddress(gateway);
+        SignInMailRequest request = new(kari.Inbox.Address, Page: null);
+        var end = MailDates.Time(gateway.Clock.Now.AddMinutes(15), new("nb"));
+        await Grains.SignInMail.Send(Caller.Public, request, default);
+        var first = await kari.Inbox.Next();
+        gateway.Clock.Now += TimeSpan.FromMinutes(13.5);
+
+        await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Grains.SignInMail.Send(Caller.Public, request, default)));
+        var second = await kari.Inbox.Next();
+
+        Assert.NotEqual(first.Id, second.Id);
+        Assert.Equal(first.Text, second.Text);
+        Assert.Contains($"Lenken virker til {end}.", second.Text, StringComparison.Ordinal);
+        Assert.Empty(await kari.Inbox.RequestLinks());
+
+        gateway.Clock.Now += TimeSpan.FromMinutes(minutesToOpen);
+        var link = Uri.EscapeDataString(kari.Inbox.LinksIn(second)[0]);
+        Assert.Equal(works, await kari.Opens($"https://safelinks.example/?url={link}&data={new string('0', 600)}"));
+    }
+
     [Fact]
     public async Task her_session_gets_a_link_after_strangers_have_used_up_the_daily_limit()
     {

@@ -35,8 +35,8 @@ public class GettingStarted(RunningGateway gateway)
     [Theory]
     [
         InlineData("Skriv en sak", "saker/"),
-        InlineData("Planlegg en aktivitet", "aktiviteter"),
-        InlineData("Svar på en høring", "svar")
+        InlineData("Det som skjer", "aktiviteter"),
+        InlineData("Felles tekster", "svar")
     ]
     public async Task the_first_page_offers_each_main_job_to_editors_but_not_to_readers(string job, string path)
     {
@@ -44,10 +44,11 @@ public class GettingStarted(RunningGateway gateway)
         using var editor = await Visitor.For(gateway, centre);
         using var reader = await Visitor.For(gateway, centre, "reader");
 
-        await editor.Follow(job);
+        var shortcut = editor.Page.QuerySelectorAll(".jobs a").Single(it => it.TextContent == job);
+        await editor.Open(shortcut.GetAttribute("href")!);
 
-        Assert.Equal(200, editor.Status);
+        Assert.Equal(job, editor.Page.QuerySelector("h1")?.TextContent);
         Assert.StartsWith($"/desk/{centre}/{path}", editor.Address, StringComparison.Ordinal);
-        reader.ShowsNo(job);
+        Assert.Null(reader.Page.QuerySelector(".jobs"));
     }
 }

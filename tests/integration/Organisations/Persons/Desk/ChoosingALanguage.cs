@@ -26,7 +26,7 @@ public class ChoosingALanguage(RunningGateway gateway)
         await RunningGateway.Draft(gateway.Operator, await gateway.Centre(), "Bålkveld", [centre]);
 
         Assert.Equal(("en", "nb"), (LanguageOf(elsewhere), LanguageOf(colleague)));
-        Assert.Equal($"{centre}: 1 new task", (await MailTo($"{centre}@senteret.example")).Subject);
+        Assert.Matches("^Do you stand behind this", (await MailTo($"{centre}@senteret.example")).Subject);
     }
 
     [Fact]

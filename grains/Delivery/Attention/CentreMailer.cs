@@ -1,0 +1,81 @@
+using Microsoft.Extensions.Logging;
+using NetworkBackend.Members;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Attention;
+
+/// <summary>Mails each request for a yes or no once to the public address of a centre whose staff get no notifications.</summary>
+internal sealed partial class CentreMailer(
+    CentreMailboxes mailboxes,
+    TaskMailer tasks,
+    MailQueue mails,
+    IEventStore store,
+    TimeProvider clock,
+    ILogger<CentreMailer> log
+) : ISingleton
+{
+    /// <summary>The type in the queue.</summary>
+    public const string Type = "centre.requests";
+
+    public async Task Queue(CancellationToken cancellation)
+    {
+        foreach (var mailbox in await mailboxes.InUse(cancellation))
+        {
+            try
+            {
+                await Queue(mailbox, cancellation);
+            }
+            catch (Exception e) when (e is not OutOfMemoryException)
+            {
+                NotQueued(mailbox.Centre, e.GetType().Name);
+            }
+        }
+    }
+
+    /// <summary>Writes the message about the requests that are new now.</summary>
+    public async Task<WrittenMail> Write(QueuedMail mail, CancellationToken cancellation)
+    {
+        var inUse = await mailboxes.InUse(cancellation);
+        if (inUse.FirstOrDefault(it => it.Recipient == mail.Recipient) is not { } mailbox)
+        {
+            return WrittenMail.Unneeded;
+        }
+
+        var waiting = await tasks.Waiting(mailbox.Centre, cancellation);
+        var news = mailbox.NewAmong(waiting);
+        if (news is [])
+        {
+            return WrittenMail.Unneeded;
+        }
+
+        TaskMailRecipient recipient = new(mailbox.Centre, mailbox.Address, mailbox.Language, IsPublic: true);
+        var message = await tasks.Compose(mail, recipient, news, cancellation);
+        return new(message, [CentreMailboxes.Save(mailbox.ToldOf(waiting))]);
+    }
+
+    private async Task Queue(CentreMailbox mailbox, CancellationToken cancellation)
+    {
+        // Queuing it again would start its attempts anew.
+        if (await mails.HasNews(mailbox.Recipient, Type, cancellation))
+        {
+            return;
+        }
+
+        var waiting = await tasks.Waiting(mailbox.Centre, cancellation);
+        var upToDate = mailbox.ToldOf(waiting);
+        if (mailbox.NewAmong(waiting) is not [])
+        {
+            await store.Write([MailQueue.Add(mailbox.Recipient, Type, clock.Now())], clock.Now(), cancellation);
+        }
+        else if (upToDate != mailbox)
+        {
+            await store.Write([CentreMailboxes.Save(upToDate)], clock.Now(), cancellation);
+        }
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The requests to {Centre} could not be read for e-mail ({Cause}); it is tried again"
+    )]
+    private partial void NotQueued(OrganisationId centre, string cause);
+}

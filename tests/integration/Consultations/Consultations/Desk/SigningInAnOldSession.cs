@@ -1,0 +1,73 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Attention;
+using NetworkBackend.Callers;
+using NetworkBackend.Keys;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Web.Desk.SignIn;
+
+namespace NetworkBackend.Tests.Consultations.Desk;
+
+[CollectionDefinition("ageing sessions")]
+public sealed class WithAgeingSessions : ICollectionFixture<AgeingSessions>;
+
+[Collection("ageing sessions"), Trait("Size", "rest")]
+public class SigningInAnOldSession(AgeingSessions gateway)
+{
+    private const string Objection = "Tilskuddet er for lavt.";
+
+    [Fact]
+    public async Task a_leader_answers_after_three_days_and_still_cannot_look_people_up()
+    {
+        var centre = await gateway.Centre();
+        using var leader = await Visitor.For(gateway, centre, "leader");
+        gateway.Clock.Now += TimeSpan.FromDays(3);
+
+        var text = await Answer(leader, centre);
+
+        var response = await gateway.Operator.Get($"{text}/response");
+        Assert.Contains("\"dissent\"", response.Json.GetRawText(), StringComparison.Ordinal);
+        leader.Shows(Objection);
+        await leader.Open($"/desk/{centre}/innsyn");
+        Assert.Equal(401, leader.Status);
+    }
+
+    [Theory, InlineData("leader", true), InlineData("editor", false)]
+    public async Task the_obsolete_links_permit_only_a_leaders_session_to_answer(string role, bool isPermitted)
+    {
+        using var visitor = await Visitor.For(gateway, await gateway.Centre(), role);
+        var key = PastedLink.CodeIn(visitor.Cookies);
+        var grains = gateway.Services.GetRequiredService<IGrainFactory>();
+        var caller = (await grains.ApiKey(KeyId.In(key)!.Value).Authenticate(key, default)).Value!;
+
+        var sent = await grains.MailedLinks.Send(caller, new(MailedLinkPurpose.Answer, "/desk"), default);
+
+        Assert.True(sent.Succeeded);
+        Assert.Equal(isPermitted, await grains.MailedLinks.PermitsAnswer(caller, default));
+        Assert.False(await grains.MailedLinks.PermitsAnswer(Caller.Public, default));
+    }
+
+    /// <summary>Answers a new text, and returns its path in the API.</summary>
+    private async Task<string> Answer(Visitor leader, string centre)
+    {
+        var api = gateway.Operator;
+        var hearing = ExampleItems.Consultation(centre, "Tilskudd", issuer: "HOD");
+        var id = (await api.Post("/v1/consultations", hearing)).Text("id");
+        var text = $"/v1/consultations/{id}";
+        var response = new
+        {
+            lead = centre,
+            centres = new[] { await gateway.Centre() },
+            quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
+            sections = new[] { new { title = "Tilskudd", text = "Behold det." } },
+        };
+        (await api.Post($"{text}/open", null)).IsStatus(200);
+        (await api.Post($"{text}/response", response)).IsStatus(201);
+        (await api.Post($"{text}/response/freeze", null)).IsStatus(200);
+        (await api.Post($"{text}/response/signing", null)).IsStatus(200);
+
+        await leader.Open($"/desk/{centre}/svar/{id}/signer");
+        await leader.Press("Gi svar", ("svar", "Dissent"), ("ord", Objection));
+        return text;
+    }
+}

@@ -1,0 +1,81 @@
+using NetworkBackend.Attention;
+using NetworkBackend.Consultations;
+using NetworkBackend.Waiting;
+
+namespace NetworkBackend.Tests.Attention;
+
+public class WritingMailAboutTasks
+{
+    private const string Title = "Kari Navngitt er rusfri";
+
+    private static readonly TaskMailRecipient leader = new(new("fyret"), "kari@fyret.example", "nb");
+    private static readonly WaitingTask request = new(WaitingTypes.Signature, Title, AskedBy: new("varden"));
+
+    private static IEnumerable<WaitingTask> EveryTask =>
+        from type in WaitingTypes.All
+        from kind in Enum.GetValues<JointTextKind>()
+        select request with
+        {
+            Type = type,
+            TextKind = kind,
+        };
+
+    [Theory, InlineData("nb", "fra"), InlineData("nn", "frå"), InlineData("en", "from")]
+    public void every_type_has_the_desks_heading_and_the_sender_and_no_title_in_the_subject(
+        string language,
+        string from
+    )
+    {
+        foreach (var task in EveryTask)
+        {
+            var heading = new TaskPhrases(language).Heading(task);
+
+            var (subject, text) = Write(leader with { Language = language }, task);
+
+            Assert.Matches(@"^\p{Lu}\S* \S+ \S+", heading);
+            Assert.Equal($"{heading} – {from} varden", subject);
+            Assert.Contains($"\n\n{heading}\n", text, StringComparison.Ordinal);
+            Assert.Matches($"{Title}.\n.*varden\n.+:\nhttps://network.example/desk/fyret", text);
+        }
+    }
+
+    [Theory, InlineData("nb", "slår på varsler"), InlineData("nn", "slår på varsel"), InlineData("en", "turns on")]
+    public void a_public_address_gets_no_title_and_hears_of_notifications(string language, string advice)
+    {
+        var (subject, text) = Write(leader with { Language = language, IsPublic = true }, [.. EveryTask]);
+
+        Assert.DoesNotContain("Navngitt", subject + text, StringComparison.Ordinal);
+        Assert.Contains(advice, text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void the_subject_has_the_most_urgent_task_and_the_number_of_others()
+    {
+        var (subject, _) = Write(leader, new(WaitingTypes.Sent, Title), request, new(WaitingTypes.Untold, Title));
+
+        Assert.Equal("Ring og si fra om en endring (og 2 oppgaver til)", subject);
+    }
+
+    [Fact]
+    public void an_invitation_links_to_the_activity()
+    {
+        var (_, text) = Write(leader, request with { Type = WaitingTypes.Invitation, Activity = new("act-1") });
+
+        Assert.Contains("/desk/fyret/aktiviteter/act-1\n", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void a_public_address_gets_a_corrected_request_but_no_reminder_or_other_task()
+    {
+        CentreMailbox untold = new(leader.Organisation, "post@fyret.example", "nb", Told: "");
+        var told = untold.ToldOf([request]);
+
+        Assert.Empty(told.NewAmong([request with { Change = 1 }]));
+        Assert.Single(told.NewAmong([request with { IsAskedAgain = true }]));
+        Assert.Single(told.ToldOf([]).NewAmong([request]));
+        Assert.Empty(untold.NewAmong([request with { AskedBy = null }, request with { Type = WaitingTypes.Untold }]));
+    }
+
+    private static (string Subject, string Text) Write(TaskMailRecipient to, params WaitingTask[] tasks) =>
+        new MailText(to, it => it.Value, "https://network.example", TestClock.OrdinaryDay).Of(tasks);
+}
