@@ -51,11 +51,13 @@ public sealed class TaskPhrases(string language)
             "Les notatet til høyringa og svar",
             "Read the notes for the hearing and answer"],
         (JointTextKind.OralHearing, WaitingTypes.Submission) => this[
-            "Lag det ferdige notatet", "Lag det ferdige notatet", "Finish the notes"],
+            "Lag det ferdige notatet til høringen",
+            "Lag det ferdige notatet til høyringa",
+            "Finish the notes for the hearing"],
         (JointTextKind.OralHearing, WaitingTypes.Sending) => this[
-            "Notatet er ferdig. Send det, og si fra her",
-            "Notatet er ferdig. Send det, og sei frå her",
-            "The notes are ready. Send them, and say so here"],
+            "Notatet er ferdig. Send det, og merk det som sendt",
+            "Notatet er ferdig. Send det, og merk det som sendt",
+            "The notes are ready. Send them, and mark them as sent"],
         _ => Heading(task.Type),
     };
 
@@ -71,9 +73,9 @@ public sealed class TaskPhrases(string language)
             "Påmeld to gonger? Snakk med personen før de melder av",
             "Signed up twice? Talk to them before you cancel either"],
         WaitingTypes.RingFirst => this[
-            "Folk blir bedt om å ringe først. Si om det blir noe av, og hvor",
-            "Folk blir bedne om å ringje først. Sei om det blir noko av, og kvar",
-            "People are asked to ring first. Say whether it goes ahead, and where"],
+            "Nettsiden ber folk ringe først. Skriv om det blir noe av, og hvor",
+            "Nettsida ber folk ringje først. Skriv om det blir noko av, og kvar",
+            "The website tells people to ring first. Say whether it goes ahead, and where"],
         WaitingTypes.NamedPartner => this[
             "Dere står som partner. Er det greit?",
             "De står som partnar. Er det greitt?",
@@ -147,10 +149,13 @@ public sealed class TaskPhrases(string language)
             "Kva vil de gjere med tilrådingane?",
             "What will you do about the recommendations?"],
         WaitingTypes.LookAgain => this[
-            "Se på anbefalingene igjen",
-            "Sjå på tilrådingane att",
-            "Look at the recommendations again"],
-        WaitingTypes.Parties => this["Se hvem som er med nå", "Sjå kven som er med no", "See who takes part now"],
+            "Skriv hvordan det har gått med anbefalingene",
+            "Skriv korleis det har gått med tilrådingane",
+            "Record what became of the recommendations"],
+        WaitingTypes.Parties => this[
+            "Se hvem som er med nå på den felles teksten",
+            "Sjå kven som er med no på den felles teksten",
+            "See who takes part in the joint text now"],
         WaitingTypes.Joined => this[
             "Dere er tatt med. Les teksten",
             "De er tekne med. Les teksten",
@@ -159,8 +164,14 @@ public sealed class TaskPhrases(string language)
             "Den felles teksten er sendt",
             "Den felles teksten er send",
             "The joint text has been sent"],
-        WaitingTypes.GivenUp => this["Arbeidet er gitt opp", "Arbeidet er gitt opp", "The work was given up"],
-        WaitingTypes.Resumed => this["Arbeidet er i gang igjen", "Arbeidet er i gang att", "The work has resumed"],
+        WaitingTypes.GivenUp => this[
+            "Arbeidet med den felles teksten er gitt opp",
+            "Arbeidet med den felles teksten er gitt opp",
+            "Work on the joint text was given up"],
+        WaitingTypes.Resumed => this[
+            "Arbeidet med den felles teksten er i gang igjen",
+            "Arbeidet med den felles teksten er i gang att",
+            "Work on the joint text has resumed"],
         WaitingTypes.HearingCancelled => this["Høringen er avlyst", "Høyringa er avlyst", "The hearing is cancelled"],
         WaitingTypes.HearingMoved => this[
             "Høringen har fått ny tid",
@@ -171,9 +182,9 @@ public sealed class TaskPhrases(string language)
             "Les utkastet, og sei kva de meiner",
             "Read the draft, and say what you think"],
         WaitingTypes.Finishing => this[
-            "Se svarene, og gjør teksten ferdig eller gi opp",
-            "Sjå svara, og gjer teksten ferdig eller gi opp",
-            "See the answers, and finish the text or give up"],
+            "Se hvem som står bak teksten, og gjør den ferdig eller gi opp",
+            "Sjå kven som står bak teksten, og gjer han ferdig eller gi opp",
+            "See who stands behind the text, and finish it or give up"],
         WaitingTypes.Signature => this[
             "Les høringssvaret og svar",
             "Les høyringssvaret og svar",
@@ -191,17 +202,17 @@ public sealed class TaskPhrases(string language)
             "Svar på forslag og kommentarar",
             "Reply to suggestions and comments"],
         WaitingTypes.Signing => this[
-            "Be de andre om svar når teksten er klar",
-            "Be dei andre om svar når teksten er klar",
-            "Ask the others for answers when the text is ready"],
+            "Når teksten er klar, spør de andre om de står bak den",
+            "Når teksten er klar, spør dei andre om dei står bak han",
+            "When the text is ready, ask the others whether they stand behind it"],
         WaitingTypes.Findings => this[
-            "Se på det som kan være personopplysninger",
-            "Sjå på det som kan vere personopplysningar",
-            "Look at what may be personal data"],
+            "Sjekk om den felles teksten har personopplysninger",
+            "Sjekk om den felles teksten har personopplysningar",
+            "Check the joint text for personal data"],
         WaitingTypes.Sending => this[
-            "Svaret er ferdig. Send det, og si fra her",
-            "Svaret er ferdig. Send det, og sei frå her",
-            "The response is ready. Send it, and say so here"],
+            "Svaret er ferdig. Send det, og merk det som sendt",
+            "Svaret er ferdig. Send det, og merk det som sendt",
+            "The response is ready. Send it, and mark it as sent"],
         WaitingTypes.Submission => this["Lag det ferdige svaret", "Lag det ferdige svaret", "Finish the response"],
         WaitingTypes.Hearing => this[
             "Vil dere svare på denne høringen?",
@@ -216,13 +227,13 @@ public sealed class TaskPhrases(string language)
             "Endringar har gått tapt. Sjekk tider, påmeldingar og saker",
             "Changes were lost. Check times, sign-ups and updates"],
         RestoreTaskTypes.Texts => this[
-            "Skriv disse tekstene på nytt",
-            "Skriv desse tekstane på nytt",
-            "Write these texts again"],
+            "Noen tekster har gått tapt. Skriv dem på nytt",
+            "Nokre tekstar har gått tapt. Skriv dei på nytt",
+            "Some texts were lost. Write them again"],
         RestoreTaskTypes.Contacts => this[
-            "Deltakere mangler lenke eller kontaktopplysninger",
-            "Deltakarar manglar lenke eller kontaktopplysningar",
-            "Participants lack a link or contact details"],
+            "Deltakere mangler lenke eller kontaktopplysninger. Snakk med dem",
+            "Deltakarar manglar lenke eller kontaktopplysningar. Snakk med dei",
+            "Participants lack a link or contact details. Talk to them"],
         WaitingTypes.HeldItem => this[
             "En importert sak venter. Publiser den, eller slett den",
             "Ei importert sak ventar. Publiser henne, eller slett henne",

@@ -100,6 +100,20 @@ internal sealed class MailText(
     private string LinkLabel(WaitingTask task) =>
         task switch
         {
+            { Type: WaitingTypes.Consent or WaitingTypes.Changed } => _say[
+                "Les nyhetssaken, og svar på om navnet deres kan stå på den:",
+                "Les nyheitssaka, og svar på om namnet dykkar kan stå på henne:",
+                "Read the news update, and say whether it may carry your name:"
+            ],
+            { Type: WaitingTypes.Invitation } => _say[
+                "Les om aktiviteten, og svar ja eller nei her:",
+                "Read about the activity, and answer yes or no here:"
+            ],
+            { Type: WaitingTypes.Application } => _say[
+                "Se hvem som søker, og svar ja eller nei her:",
+                "Sjå kven som søkjer, og svar ja eller nei her:",
+                "See who has applied, and answer yes or no here:"
+            ],
             _ when TaskOrder.IsRequest(task) => _say[
                 "Les, og svar ja eller nei her:",
                 "Read it, and answer yes or no here:"
@@ -113,6 +127,16 @@ internal sealed class MailText(
                 "Se hvilke deltakere dere må ringe:",
                 "Sjå kva deltakarar de må ringje:",
                 "See which participants to ring:"
+            ],
+            { Type: WaitingTypes.Unclear } => _say[
+                "Se hvilke aktiviteter og tilbud som mangler dette:",
+                "Sjå kva aktivitetar og tilbod som manglar dette:",
+                "See which activities and offerings lack this:"
+            ],
+            { AskedBy: null } => _say[
+                "Dette er en automatisk påminnelse. Åpne oppgaven her:",
+                "Dette er ei automatisk påminning. Opne oppgåva her:",
+                "This is an automatic reminder. Open the task here:"
             ],
             _ => _say["Åpne oppgaven her:", "Opne oppgåva her:", "Open the task here:"],
         };

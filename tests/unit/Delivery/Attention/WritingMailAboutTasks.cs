@@ -56,6 +56,20 @@ public class WritingMailAboutTasks
         Assert.Equal("Ring og si fra om en endring (og 2 oppgaver til)", subject);
     }
 
+    [Theory]
+    [InlineData(WaitingTypes.Consent, "Les nyhetssaken")]
+    [InlineData(WaitingTypes.Changed, "Les nyhetssaken")]
+    [InlineData(WaitingTypes.Invitation, "Les om aktiviteten")]
+    [InlineData(WaitingTypes.Application, "Se hvem som søker")]
+    [InlineData(WaitingTypes.Unclear, "aktiviteter og tilbud")]
+    [InlineData(WaitingTypes.Hearing, "automatisk påminnelse")]
+    public void a_task_without_a_title_or_sender_is_explained(string type, string explanation)
+    {
+        var (_, text) = Write(leader, new WaitingTask(type, ""));
+
+        Assert.Contains(explanation, text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void an_invitation_links_to_the_activity()
     {

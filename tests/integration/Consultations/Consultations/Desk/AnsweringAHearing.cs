@@ -179,7 +179,7 @@ public class AnsweringAHearing(RunningGateway gateway)
 
         await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
         await lead.Press("Lås teksten");
-        Assert.Contains("Be de andre om svar", await Waiting(lead), StringComparison.Ordinal);
+        Assert.Contains("spør de andre om de står bak", await Waiting(lead), StringComparison.Ordinal);
         await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
         await lead.Press("Be sentrene signere");
         foreach (var leader in new[] { lead, other, partner })

@@ -110,7 +110,7 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
         (await gateway.Operator.Post($"/v1/consultations/{id}/close", null)).IsStatus(200);
 
         Assert.Single(await MailToParty(), it => it.Contains("er gitt opp\n«Ny lov»\n", StringComparison.Ordinal));
-        Assert.Contains("Arbeidet er gitt opp", await FirstPage(), StringComparison.Ordinal);
+        Assert.Contains("den felles teksten er gitt opp", await FirstPage(), StringComparison.Ordinal);
         await party.Follow("Ny lov");
         await party.Press("Det er greit");
         Assert.DoesNotContain("Ny lov", await FirstPage(), StringComparison.Ordinal);
