@@ -67,6 +67,11 @@ internal sealed record UnsavedTextResponse(
         );
 }
 
+/// <summary>An e-mail address for signing in at the desk.</summary>
+/// <param name="Organisation">The organisation at which it signs the person in.</param>
+/// <param name="Email">The address, in lower case.</param>
+internal sealed record SignInAddressResponse(OrganisationId Organisation, string Email);
+
 /// <summary>All data about a person (GDPR, article 15). Events are returned page by page.</summary>
 internal sealed record PersonExportResponse(
     PersonResponse Person,
@@ -78,6 +83,9 @@ internal sealed record PersonExportResponse(
 {
     /// <summary>Text of the desk that the person has not saved.</summary>
     public ImmutableArray<UnsavedTextResponse> UnsavedTexts { get; init; } = [];
+
+    /// <summary>The person's stored sign-in addresses, including unconfirmed ones.</summary>
+    public ImmutableArray<SignInAddressResponse> SignInAddresses { get; init; } = [];
 
     public static PersonExportResponse From(PersonExport export, Page page)
     {
@@ -91,6 +99,10 @@ internal sealed record PersonExportResponse(
         )
         {
             UnsavedTexts = [.. export.Unsaved.Select(UnsavedTextResponse.From)],
+            SignInAddresses =
+            [
+                .. export.SignInAddresses.Select(it => new SignInAddressResponse(it.Organisation, it.Address)),
+            ],
         };
     }
 }

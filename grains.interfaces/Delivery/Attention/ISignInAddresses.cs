@@ -72,4 +72,16 @@ public interface ISignInAddresses : IGrainWithStringKey
         OrganisationId organisation,
         CancellationToken cancellation
     );
+
+    /// <summary>
+    /// Refuses contact details that would newly publish a sign-in address of the organisation's staff, which would then
+    /// get no links (<c>mail.address_signs_in</c>). Always null for callers who cannot <see cref="List"/> the addresses.
+    /// </summary>
+    [Alias("check-contact")]
+    Task<Refusal?> CheckContact(
+        Caller by,
+        OrganisationId organisation,
+        string? contact,
+        CancellationToken cancellation
+    );
 }

@@ -22,8 +22,8 @@ public interface IKeyQueries : IGrainWithStringKey
     Task<ImmutableArray<KeyView>> Sessions(Caller by, CancellationToken cancellation);
 
     /// <summary>
-    /// Returns the role that an earlier caller has now. That of a person is the current one, and signing out does not end it; that of a machine client is that
-    /// of its key.
+    /// Returns the role that an earlier caller has now. That of a person is the current one, and only signing out everywhere ends it; that of a machine
+    /// client is that of its key.
     /// </summary>
     [Alias("role-now")]
     Task<Role> RoleNow(Caller by, CancellationToken cancellation);

@@ -53,6 +53,10 @@ public sealed partial record KeyRequest(
     /// <summary>For a mailed sign-in link and its session: the sign-in address with which they end.</summary>
     [Id(0)]
     public SignInAddressId? SignInAddress { get; init; }
+
+    /// <summary>The person's <see cref="PersonAccess.Generation"/>, which the server sets at issue. Null counts as 0.</summary>
+    [Id(1)]
+    public int? Generation { get; init; }
 }
 
 /// <summary>A key without its secret.</summary>
@@ -101,4 +105,12 @@ public sealed partial record SignInLinkTarget(OrganisationId? Organisation, bool
     /// <summary>The path at the desk for which a mailed link was requested; null for the first page.</summary>
     [Id(1)]
     public string? Page { get; init; }
+
+    /// <summary>The person whom the link signs in; null for an operator's link without one.</summary>
+    [Id(2)]
+    public PersonId? Person { get; init; }
+
+    /// <summary>That person's name; null if the link no longer works.</summary>
+    [Id(3)]
+    public string? Name { get; init; }
 }

@@ -29,4 +29,12 @@ public interface IColleaguesGrain : IGrainWithStringKey
     /// </summary>
     [Alias("add")]
     Task<Outcome<KeyView>> Add(Command command, NewColleague colleague, CancellationToken cancellation);
+
+    /// <summary>
+    /// Ends the account's sign-in address, passkeys, sign-in links, sessions, API keys, door links and identities. The
+    /// caller's own session and the identities that an operator linked stay. For the person, their leaders and operators,
+    /// after a recent sign-in. Repeating the command ends nothing that was made since.
+    /// </summary>
+    [Alias("sign-out-everywhere")]
+    Task<Refusal?> SignOutEverywhere(Command command, StaffAccount account, CancellationToken cancellation);
 }

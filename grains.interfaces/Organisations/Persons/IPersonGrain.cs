@@ -41,7 +41,10 @@ public interface IPersonGrain : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Revokes the person's role in an organisation, effective from the next request. Idempotent.</summary>
+    /// <summary>
+    /// Revokes the person's role in an organisation, effective from the next request. Their sessions, passkeys and sign-in
+    /// links there stay ended if the role returns. Idempotent.
+    /// </summary>
     [Alias("revoke")]
     Task<Outcome<PersonView>> Revoke(Command command, OrganisationId organisation, CancellationToken cancellation);
 
@@ -116,6 +119,10 @@ public interface IPersonGrain : IGrainWithStringKey
         CancellationToken cancellation
     );
 
+    /// <summary>Ends the person's credentials in one transaction, for <see cref="IColleaguesGrain.SignOutEverywhere"/>.</summary>
+    [Alias("end-credentials")]
+    Task<Refusal?> EndCredentials(Command command, OrganisationId organisation, CancellationToken cancellation);
+
     /// <summary>Returns the organisation and role that the person acts in: the chosen organisation, or their only one.</summary>
     [Alias("acting-for")]
     Task<Outcome<Authority>> ActingFor(OrganisationId? chosen, CancellationToken cancellation);
@@ -127,6 +134,14 @@ public interface IPersonGrain : IGrainWithStringKey
     /// <summary>Returns the role for a link or session that comes from a sign-in address; none after the address has ended.</summary>
     [Alias("role-by-mail")]
     Task<Role> RoleByMail(KeyId key, KeyRequest request, CancellationToken cancellation);
+
+    /// <summary>Returns the person's current access to an organisation.</summary>
+    [Alias("access-to")]
+    Task<PersonAccess> AccessTo(OrganisationId organisation, CancellationToken cancellation);
+
+    /// <summary>Returns the access that one of the person's keys gives. It has no role if the key has ended.</summary>
+    [Alias("access-with")]
+    Task<PersonAccess> AccessWith(KeyId key, KeyRequest request, CancellationToken cancellation);
 
     /// <summary>True if the person is registered and not erased.</summary>
     [Alias("is-known")]

@@ -22,4 +22,8 @@ public interface IPersonQueries : IGrainWithStringKey
     /// <summary>Returns to whom an identity is linked (<see cref="IPersonGrain.LinkIdentity"/>), and where it counts; null if it is not linked.</summary>
     [Alias("linked")]
     Task<IdentityLink?> Linked(string identity, CancellationToken cancellation);
+
+    /// <summary>Returns the caller's own name; null for a caller without a person.</summary>
+    [Alias("own-name")]
+    Task<string?> OwnName(Caller by, CancellationToken cancellation);
 }

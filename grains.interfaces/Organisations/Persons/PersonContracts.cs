@@ -37,6 +37,16 @@ public sealed partial record PersonCorrection(string? Name, string? Email);
 [GenerateSerializer, Immutable, Alias("authority")]
 public sealed partial record Authority(OrganisationId Organisation, Role Role);
 
+/// <summary>A person's role in an organisation, and which of their credentials count there.</summary>
+/// <param name="Generation">The number that new credentials carry. It rises whenever the earlier sign-ins end.</param>
+/// <param name="OldestGeneration">API keys and door links with a lower number have ended.</param>
+[GenerateSerializer, Immutable, Alias("person-access")]
+public sealed partial record PersonAccess(Role Role, int Generation, int OldestGeneration);
+
+/// <summary>A person's account in one organisation.</summary>
+[GenerateSerializer, Immutable, Alias("staff-account")]
+public sealed partial record StaffAccount(PersonId Person, OrganisationId Organisation);
+
 /// <summary>A link to an external identity provider.</summary>
 /// <param name="Issuer">The provider's name in this installation's configuration.</param>
 /// <param name="Linked">When it was linked.</param>
@@ -109,7 +119,15 @@ public sealed partial record PersonExport(
     /// <summary>What the person typed at the desk and has not saved.</summary>
     [Id(1)]
     public ImmutableArray<UnsavedText> Unsaved { get; init; } = [];
+
+    /// <summary>The person's stored sign-in addresses, including unconfirmed ones.</summary>
+    [Id(2)]
+    public ImmutableArray<PersonSignInAddress> SignInAddresses { get; init; } = [];
 }
+
+/// <summary>An e-mail address for signing in at an organisation.</summary>
+[GenerateSerializer, Immutable, Alias("person-sign-in-address")]
+public sealed partial record PersonSignInAddress(OrganisationId Organisation, string Address);
 
 /// <summary>A person's registration for an activity.</summary>
 /// <param name="Activity">The activity.</param>

@@ -60,6 +60,10 @@ public sealed partial record Caller(
     [Id(0)]
     public KeyId? FirstKey { get; init; }
 
+    /// <summary>The person's <see cref="PersonAccess.Generation"/> when the caller was authenticated; null if unknown.</summary>
+    [Id(1)]
+    public int? Generation { get; init; }
+
     /// <summary>True for operators.</summary>
     public bool IsOperator => Role == Role.Operator;
 

@@ -14,7 +14,14 @@ namespace NetworkBackend.Activities;
 /// <param name="Person">The organiser.</param>
 /// <param name="Organisation">The centre for which they made it; null for operators.</param>
 /// <param name="Key">The key, if it belongs to no person.</param>
-internal sealed record DoorKey(string Id, PersonId? Person, OrganisationId? Organisation, KeyId? Key)
+/// <param name="Generation">The generation of the person's credentials, with which the link ends. Null counts as 0.</param>
+internal sealed record DoorKey(
+    string Id,
+    PersonId? Person,
+    OrganisationId? Organisation,
+    KeyId? Key,
+    int? Generation = null
+)
 {
     /// <summary>Whoever made the link, for the audit log.</summary>
     [JsonIgnore]
@@ -22,7 +29,11 @@ internal sealed record DoorKey(string Id, PersonId? Person, OrganisationId? Orga
 
     /// <summary>Whoever made the link, with the rights that it needs.</summary>
     [JsonIgnore]
-    public Caller Maker => new(Person, Organisation, Organisation is null ? Role.Operator : Role.Editor, [], Key);
+    public Caller Maker =>
+        new(Person, Organisation, Organisation is null ? Role.Operator : Role.Editor, [], Key)
+        {
+            Generation = Generation ?? 0,
+        };
 }
 
 /// <summary>The link with which volunteers record attendance.</summary>
@@ -53,7 +64,7 @@ internal sealed partial record Activity
             return refusal;
         }
 
-        return new DoorLinkMade(new(id, by.Person, by.Organisation, by.Person is null ? by.Key : null));
+        return new DoorLinkMade(new(id, by.Person, by.Organisation, by.Person is null ? by.Key : null, by.Generation));
     }
 
     public Decision<ActivityEvent> WithdrawDoorLink(Caller by)

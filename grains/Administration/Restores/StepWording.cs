@@ -24,6 +24,16 @@ internal static class StepWording
                 "Colleagues who lost a role"
             ],
             "sign-in-unlinked" => say["Frakoblede innlogginger", "Fråkopla innloggingar", "Unlinked sign-ins"],
+            "sign-ins-ended" => say[
+                "Innlogginger fra en tidligere rolle",
+                "Innloggingar frå ei tidlegare rolle",
+                "Sign-ins from an earlier role"
+            ],
+            "signed-out-everywhere" => say[
+                "Kolleger som ble logget ut overalt",
+                "Kollegaer som vart logga ut overalt",
+                "Colleagues who were signed out everywhere"
+            ],
             "sign-in-address-ended" => say[
                 "Fjernede innloggingsadresser",
                 "Fjerna innloggingsadresser",

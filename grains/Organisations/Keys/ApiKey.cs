@@ -137,9 +137,12 @@ internal sealed record ApiKey
             : new KeyRotated(session, now);
 
     /// <summary>Where the link leads. Whoever has the complete link may know that, also when it no longer works.</summary>
-    public Outcome<SignInLinkTarget> LinkTarget(string presented, DateTimeOffset now) =>
+    public Outcome<SignInLinkTarget> LinkTarget(string presented, Role? personsRole, DateTimeOffset now) =>
         Request is { Purpose: KeyPurpose.SignInLink } request && Matches(presented)
-            ? new SignInLinkTarget(request.Organisation, IsValidAt(now))
+            ? new SignInLinkTarget(request.Organisation, IsValidAt(now) && personsRole != Role.None)
+            {
+                Person = request.Person,
+            }
             : KeyRefusals.LinkEnded;
 
     /// <summary>Registers a passkey of the caller, which signs them in with their current organisation and role.</summary>
@@ -151,13 +154,9 @@ internal sealed record ApiKey
             _ => new KeyIssued(WithoutLabel(request), "", now, passkey),
         };
 
-    /// <summary>The public key of a passkey that is still valid.</summary>
-    public Outcome<string> ValidPasskey(DateTimeOffset now) =>
-        Passkey is { } passkey && IsValidAt(now) ? passkey : KeyRefusals.LinkEnded;
-
-    /// <summary>A passkey signs in while it is valid, and its person still has a role.</summary>
-    public Refusal? CheckPasskeySignIn(Role? personsRole, DateTimeOffset now) =>
-        personsRole == Role.None ? KeyRefusals.LinkEnded : ValidPasskey(now).Refusal;
+    /// <summary>The public key of a passkey that signs in: it is valid, and still gives its person a role.</summary>
+    public Outcome<string> ValidPasskey(Role? personsRole, DateTimeOffset now) =>
+        Passkey is { } passkey && IsValidAt(now) && personsRole != Role.None ? passkey : KeyRefusals.LinkEnded;
 
     /// <summary>The permissions of a session: one device, with the person's role at the time of each request.</summary>
     public KeyRequest SessionFor(SessionDevice device, DateTimeOffset now) =>

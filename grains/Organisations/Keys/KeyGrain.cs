@@ -170,15 +170,22 @@ internal sealed class KeyGrain(
         var link = Journal.Durable.State;
         ForgetIfUnknown();
 
-        var target = link.LinkTarget(presented, clock.Now());
-        if (!target.Succeeded || link.Request?.SignInAddress is not { } address)
+        var role = await PersonsRole(link.Request, cancellation);
+        var found = link.LinkTarget(presented, role, clock.Now());
+        if (!found.Succeeded)
         {
-            return target;
+            return found;
         }
 
-        var role = await PersonsRole(link.Request, cancellation);
-        var page = await SignInAddressRows.PageOf(readModel, address, Id, cancellation);
-        return target.Value with { Works = target.Value.Works && role != Role.None, IsMailed = true, Page = page };
+        var target = found.Value;
+        if (link.Request?.SignInAddress is { } address)
+        {
+            var page = await SignInAddressRows.PageOf(readModel, address, Id, cancellation);
+            target = target with { IsMailed = true, Page = page };
+        }
+
+        var name = target.Works ? await PersonQueries.NameOf(readModel, target.Person, cancellation) : null;
+        return target with { Name = name };
     }
 
     public async Task<Outcome<KeyView>> AddPasskey(
@@ -198,6 +205,12 @@ internal sealed class KeyGrain(
         )
         {
             Purpose = KeyPurpose.Passkey,
+            Generation = await GrainFactory.GenerationFor(
+                command.By,
+                command.By.Person,
+                command.By.Organisation,
+                cancellation
+            ),
         };
         var outcome = await Record(
             command,
@@ -208,12 +221,13 @@ internal sealed class KeyGrain(
         return outcome.Select(it => it.State.View(Id, null, command.By.Person));
     }
 
-    public Task<Outcome<string>> Passkey(CancellationToken cancellation)
+    public async Task<Outcome<string>> Passkey(CancellationToken cancellation)
     {
         var key = Journal.Durable.State;
         ForgetIfUnknown();
 
-        return Task.FromResult(key.ValidPasskey(clock.Now()));
+        var role = await PersonsRole(key.Request, cancellation);
+        return key.ValidPasskey(role, clock.Now());
     }
 
     public async Task<Outcome<KeyView>> SignInWithPasskey(
@@ -226,9 +240,8 @@ internal sealed class KeyGrain(
         var key = Journal.Durable.State;
         ForgetIfUnknown();
 
-        var now = clock.Now();
-        var role = key.ValidPasskey(now).Succeeded ? await PersonsRole(key.Request, cancellation) : null;
-        if (key.CheckPasskeySignIn(role, now) is { } refusal)
+        var role = await PersonsRole(key.Request, cancellation);
+        if (key.ValidPasskey(role, clock.Now()).Refusal is { } refusal)
         {
             return refusal;
         }
@@ -252,13 +265,14 @@ internal sealed class KeyGrain(
         var key = Journal.Durable.State;
         ForgetIfUnknown();
 
-        var outcome = key.Authenticate(Id, presented, await PersonsRole(key.Request, cancellation), clock.GetUtcNow());
+        var access = await PersonsAccess(key.Request, cancellation);
+        var outcome = key.Authenticate(Id, presented, access?.Role, clock.GetUtcNow());
         if (outcome.Succeeded)
         {
             _ = use.Now(Id); // in the background; never throws
         }
 
-        return outcome;
+        return outcome.Select(it => it with { Generation = access?.Generation });
     }
 
     private async Task<Outcome<KeyView>> IssueWithSecret(
@@ -268,6 +282,13 @@ internal sealed class KeyGrain(
         CancellationToken cancellation
     )
     {
+        var generation = await GrainFactory.GenerationFor(
+            command.By,
+            request.Person,
+            request.Organisation,
+            cancellation
+        );
+        request = request with { Generation = generation };
         var context = await LoadContext(request, cancellation);
         var hash = ApiKey.HashOf(secret);
         var outcome = await Record(
@@ -320,19 +341,10 @@ internal sealed class KeyGrain(
 
     /// <summary>The current role of the key's person; null if the key belongs to no person.</summary>
     private async ValueTask<Role?> PersonsRole(KeyRequest? request, CancellationToken cancellation) =>
-        request switch
-        {
-            { Person: { } person, SignInAddress: not null } => await GrainFactory
-                .Person(person)
-                .RoleByMail(Id, request, cancellation),
-            { Person: { } person, Organisation: { } organisation } => await GrainFactory
-                .Person(person)
-                .RoleFor(organisation, cancellation),
-            { Person: { } person } => await GrainFactory.Person(person).IsKnown(cancellation)
-                ? Role.Operator
-                : Role.None,
-            _ => null,
-        };
+        (await PersonsAccess(request, cancellation))?.Role;
+
+    private async ValueTask<PersonAccess?> PersonsAccess(KeyRequest? request, CancellationToken cancellation) =>
+        request?.Person is { } person ? await GrainFactory.Person(person).AccessWith(Id, request, cancellation) : null;
 
     private async Task<KeyContext> LoadContext(KeyRequest request, CancellationToken cancellation)
     {

@@ -84,7 +84,7 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
         List<KeyView> valid = [];
         foreach (var key in signIns.Where(it => !HasExpired(it, now)))
         {
-            if (!await HasEndedWithAddress(key, cancellation))
+            if (!await HasEnded(key, cancellation))
             {
                 valid.Add(key);
             }
@@ -96,9 +96,11 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
     public async Task<Role> RoleNow(Caller by, CancellationToken cancellation) =>
         by switch
         {
-            { Person: { } person, Organisation: { } organisation } => await GrainFactory
-                .Person(person)
-                .RoleFor(organisation, cancellation),
+            { Person: { } person, Organisation: { } organisation } => await RoleOfStaff(
+                new(person, organisation),
+                by.Generation,
+                cancellation
+            ),
             { Person: { } person } => await Operates(readModel, person, clock.GetUtcNow(), cancellation)
                 ? Role.Operator
                 : Role.None,
@@ -139,9 +141,17 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
     public static bool Holds(IRow row, DateTimeOffset now) =>
         !(row.TimeOrNull("retires") <= now) && !(JournalJson.Read<KeyRequest>(row.Text("request")).Expires <= now);
 
-    private async Task<bool> HasEndedWithAddress(KeyView key, CancellationToken cancellation) =>
-        key.Request is { SignInAddress: not null, Person: { } person }
-        && await GrainFactory.Person(person).RoleByMail(key.Id, key.Request, cancellation) == Role.None;
+    public static bool HasExpired(KeyView key, DateTimeOffset now) => key.Request.Expires <= now || key.Retires <= now;
+
+    private async Task<bool> HasEnded(KeyView key, CancellationToken cancellation) =>
+        key.Request.Person is { } person
+        && await GrainFactory.Person(person).AccessWith(key.Id, key.Request, cancellation) is { Role: Role.None };
+
+    private async Task<Role> RoleOfStaff(StaffAccount account, int? generation, CancellationToken cancellation)
+    {
+        var access = await GrainFactory.Person(account.Person).AccessTo(account.Organisation, cancellation);
+        return generation < access.OldestGeneration ? Role.None : access.Role;
+    }
 
     private static KeyView View(IRow row) =>
         new(
@@ -171,6 +181,4 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
             _ => Role.None,
         };
     }
-
-    private static bool HasExpired(KeyView key, DateTimeOffset now) => key.Request.Expires <= now || key.Retires <= now;
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 using NetworkBackend.Members;
@@ -53,6 +54,23 @@ internal sealed class Identities(IReadModel readModel, IEventStore store, ISeali
         Statement.Of(
             $"UPDATE identity SET organisation = {organisation?.Value} WHERE identity = {Of(identity)} OR identity = {identity}",
             PersonRefusals.IdentityTaken.Code
+        );
+
+    /// <summary>Unlinks the identities that count for the account's organisation only.</summary>
+    public static Statement Unlink(StaffAccount account) =>
+        Statement.Erasing(
+            $"DELETE FROM identity WHERE person = {account.Person.Value} AND organisation = {account.Organisation.Value}"
+        );
+
+    /// <summary>The issuers of which <see cref="Unlink"/> leaves the person no identity.</summary>
+    public Task<ImmutableArray<string>> LocalIssuers(StaffAccount account, CancellationToken cancellation) =>
+        readModel.Query(
+            $"""
+            SELECT issuer FROM identity WHERE person = {account.Person.Value}
+            GROUP BY issuer HAVING COUNT(*) = COUNT(CASE WHEN organisation = {account.Organisation.Value} THEN 1 END)
+            """,
+            row => row.Text("issuer"),
+            cancellation
         );
 
     /// <summary>Replaces the plain hashes of earlier releases by keyed ones. Safe to repeat, and to run in several processes at once.</summary>

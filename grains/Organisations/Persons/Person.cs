@@ -18,6 +18,8 @@ namespace NetworkBackend.Persons;
 [JsonDerivedType(typeof(IdentityUnlinked), "person.identity_unlinked")]
 [JsonDerivedType(typeof(SignInAddressConfirmed), "person.sign_in_address_confirmed")]
 [JsonDerivedType(typeof(SignInAddressRevoked), "person.sign_in_address_revoked")]
+[JsonDerivedType(typeof(SignInsEnded), "person.sign_ins_ended")]
+[JsonDerivedType(typeof(SignedOutEverywhere), "person.signed_out_everywhere")]
 [JsonDerivedType(typeof(PersonCorrected), "person.corrected")]
 [JsonDerivedType(typeof(PersonErased), "person.erased")]
 internal abstract record PersonEvent;
@@ -42,6 +44,14 @@ internal sealed record SignInAddressConfirmed(SignInAddress Address) : PersonEve
 
 internal sealed record SignInAddressRevoked(OrganisationId Organisation) : PersonEvent;
 
+/// <summary>Keeps the sessions, passkeys and sign-in links of an ended role from returning with it.</summary>
+/// <remarks>Recorded when the role returns, so that it also covers roles that ended in earlier releases.</remarks>
+internal sealed record SignInsEnded(OrganisationId Organisation) : PersonEvent;
+
+/// <summary>Ends all of the person's credentials for the organisation.</summary>
+/// <param name="KeptSession">The person's own session that did it; null if somebody else did.</param>
+internal sealed record SignedOutEverywhere(OrganisationId Organisation, KeyId? KeptSession) : PersonEvent;
+
 /// <summary>The name or the e-mail address was corrected. Both are stored outside the journal.</summary>
 internal sealed record PersonCorrected : PersonEvent;
 
@@ -64,8 +74,39 @@ internal sealed record Person
 
     public ImmutableArray<SignInAddress> SignInAddresses { get; init; } = [];
 
+    public ImmutableArray<CredentialGenerations> Generations { get; init; } = [];
+
+    /// <summary>The organisations in which the person had a role, and has none now.</summary>
+    public ImmutableArray<OrganisationId> FormerOrganisations { get; init; } = [];
+
     public Role RoleFor(OrganisationId organisation) =>
         Authorities.FirstOrDefault(it => it.Organisation == organisation)?.Role ?? Role.None;
+
+    public PersonAccess AccessTo(OrganisationId organisation)
+    {
+        var generations = GenerationsAt(organisation);
+        return new(RoleFor(organisation), generations.Current, generations.Oldest);
+    }
+
+    /// <summary>The access that a key in the person's name gives.</summary>
+    public PersonAccess AccessWith(KeyId key, KeyRequest request, MailSignInOption option)
+    {
+        if (request.Organisation is not { } organisation)
+        {
+            var role = IsRegistered && !IsErased ? Role.Operator : Role.None;
+            return new(role, Generation: 0, OldestGeneration: 0);
+        }
+
+        var access = AccessTo(organisation);
+        var generations = GenerationsAt(organisation);
+        return request switch
+        {
+            _ when generations.Keeps(key, request) => access,
+            _ when generations.HasEnded(request) => access with { Role = Role.None },
+            { SignInAddress: not null } => access with { Role = RoleByMail(key, request, option) },
+            _ => access,
+        };
+    }
 
     /// <summary>The role for a link or a session that comes from a sign-in address. The option ends links, but no sessions.</summary>
     public Role RoleByMail(KeyId key, KeyRequest request, MailSignInOption option)
@@ -157,6 +198,10 @@ internal sealed record Person
             _ when !facts.OrganisationExists => CentreRefusals.NotFound,
             _ when role is not (Role.Reader or Role.Editor or Role.Leader) => PersonRefusals.UnknownRole,
             _ when RoleFor(organisation) == role => Decision.AlreadySo,
+            _ when FormerOrganisations.Contains(organisation) => ImmutableArray.Create<PersonEvent>(
+                new SignInsEnded(organisation),
+                new AuthorityGranted(organisation, role)
+            ),
             _ => new AuthorityGranted(organisation, role),
         };
 
@@ -192,6 +237,7 @@ internal sealed record Person
                 PersonRefusals.NotTheirOwnKey,
             _ when by.Person == id && !IsOwn(by, id, operates) => PersonRefusals.ActsElsewhere,
             _ when IsErased => PersonRefusals.Erased,
+            _ when WasSignedOutMeanwhile(by, id) => PersonRefusals.NotTheirOwnKey,
             _ when linked is not null && (linked.Person != id || !HasIdentity(issuer)) => PersonRefusals.IdentityTaken,
             _ when linked?.CountsFor(by.Organisation) == true => Decision.AlreadySo,
             _ when !by.IsOperator && Identities.Any(it => it.Issuer == issuer && it.With == by.Key) =>
@@ -250,6 +296,37 @@ internal sealed record Person
         return decision with { Personal = [SignInAddressRows.Revoke(id, organisation)] };
     }
 
+    /// <param name="localIssuers">The issuers whose identities all count for this organisation only.</param>
+    public Decision<PersonEvent> SignOutEverywhere(Caller by, StaffAccount account, ImmutableArray<string> localIssuers)
+    {
+        var isOwn = by.Person == account.Person && by.Organisation == account.Organisation;
+        if (!isOwn && !by.MayLead(account.Organisation))
+        {
+            return PersonRefusals.NotTheirLeader;
+        }
+
+        if (by.IsOldSession || WasSignedOutMeanwhile(by, account.Person))
+        {
+            return PersonRefusals.SignInAgain;
+        }
+
+        if (RoleFor(account.Organisation) == Role.None)
+        {
+            return PersonRefusals.NotFound;
+        }
+
+        ImmutableArray<PersonEvent> unlinked = [.. localIssuers.Select(it => new IdentityUnlinked(it))];
+        return EndCredentials(account, keptSession: isOwn ? by.Key : null).Then(_ => unlinked);
+    }
+
+    /// <summary>The part of signing out everywhere that a restore repeats.</summary>
+    public static Decision<PersonEvent> EndCredentials(StaffAccount account, KeyId? keptSession)
+    {
+        Decision<PersonEvent> signedOut = new SignedOutEverywhere(account.Organisation, keptSession);
+        var address = SignInAddressRows.Revoke(account.Person, account.Organisation);
+        return signedOut with { Personal = [address, Persons.Identities.Unlink(account)] };
+    }
+
     /// <summary>The organisation and role for which the person acts. They must choose one if they act for several.</summary>
     public Outcome<Authority> ActingFor(OrganisationId? chosen) =>
         Authorities switch
@@ -294,10 +371,12 @@ internal sealed record Person
             AuthorityGranted granted => this with
             {
                 Authorities = [.. Without(granted.Organisation), new(granted.Organisation, granted.Role)],
+                FormerOrganisations = FormerOrganisations.Remove(granted.Organisation),
             },
             AuthorityRevoked revoked => this with
             {
                 Authorities = [.. Without(revoked.Organisation)],
+                FormerOrganisations = FormerOrganisations.Add(revoked.Organisation),
                 SignInAddresses = AddressesOutside(revoked.Organisation),
             },
             SignInAddressConfirmed confirmed => this with
@@ -305,8 +384,24 @@ internal sealed record Person
                 SignInAddresses = AddressesOutside(confirmed.Address.Organisation).Add(confirmed.Address),
             },
             SignInAddressRevoked revoked => this with { SignInAddresses = AddressesOutside(revoked.Organisation) },
+            SignInsEnded ended => this with { Generations = Replacing(GenerationsAt(ended.Organisation).EndSignIns()) },
+            SignedOutEverywhere signedOut => this with
+            {
+                Generations = Replacing(GenerationsAt(signedOut.Organisation).EndAll(signedOut.KeptSession)),
+                SignInAddresses = AddressesOutside(signedOut.Organisation),
+            },
             _ => this,
         };
+
+    /// <summary>True for a request of the person that was already authenticated when their credentials ended.</summary>
+    private bool WasSignedOutMeanwhile(Caller by, PersonId id) =>
+        by.Person == id && by.Organisation is { } organisation && by.Generation < GenerationsAt(organisation).Oldest;
+
+    private CredentialGenerations GenerationsAt(OrganisationId organisation) =>
+        Generations.FirstOrDefault(it => it.Organisation == organisation) ?? new(organisation);
+
+    private ImmutableArray<CredentialGenerations> Replacing(CredentialGenerations changed) =>
+        Generations.RemoveAll(it => it.Organisation == changed.Organisation).Add(changed);
 
     /// <summary>True if the person has a role in another organisation, or an operator's key.</summary>
     private bool ActsElsewhere(OrganisationId? than, bool operates) =>

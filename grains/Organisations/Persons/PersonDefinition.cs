@@ -14,7 +14,7 @@ internal sealed class PersonDefinition : IAggregateDefinition<Person, PersonEven
 
     public ImmutableArray<string> Tables { get; } = ["authority_row"];
 
-    public int SnapshotForm => 4;
+    public int SnapshotForm => 5;
 
     public Person With(Person state, PersonEvent change) => state.With(change);
 
@@ -32,6 +32,9 @@ internal sealed class PersonDefinition : IAggregateDefinition<Person, PersonEven
                 $"confirmed a sign-in address of the person {id} for {confirmed.Address.Organisation}",
             SignInAddressRevoked revoked =>
                 $"revoked the sign-in address of the person {id} for {revoked.Organisation}",
+            SignInsEnded ended =>
+                $"ended the sign-ins from an earlier role of the person {id} for {ended.Organisation}",
+            SignedOutEverywhere signedOut => $"signed the person {id} out everywhere for {signedOut.Organisation}",
             PersonCorrected => $"corrected the name or e-mail address of the person {id}",
             PersonErased => $"erased the personal data of the person {id}",
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
@@ -45,6 +48,8 @@ internal sealed class PersonDefinition : IAggregateDefinition<Person, PersonEven
             AuthorityRevoked revoked => [revoked.Organisation],
             SignInAddressConfirmed confirmed => [confirmed.Address.Organisation],
             SignInAddressRevoked revoked => [revoked.Organisation],
+            SignInsEnded ended => [ended.Organisation],
+            SignedOutEverywhere signedOut => [signedOut.Organisation],
             IdentityLinked or IdentityUnlinked or PersonCorrected or PersonErased =>
             [
                 .. applied.Before.Authorities.Select(authority => authority.Organisation),

@@ -127,6 +127,7 @@ internal sealed class PersonGrain(
             cancellation
         );
         var unsaved = await UnsavedTextGrain.Of(readModel, Id, null, cancellation);
+        var addresses = await SignInAddressRows.Of(readModel, Id, cancellation);
 
         // A leader can make a key in a colleague's name, and must not read with it what belongs to an earlier employer.
         bool IsShown(OrganisationId? owner) => by.IsOperator || owner == by.Organisation;
@@ -138,6 +139,7 @@ internal sealed class PersonGrain(
         {
             Registrations = await Registrants.MadeWith(readModel, by, Id, cancellation),
             Unsaved = [.. unsaved.Where(it => IsShown(it.Organisation))],
+            SignInAddresses = [.. addresses.Where(it => IsShown(it.Organisation))],
         };
     }
 
@@ -234,6 +236,23 @@ internal sealed class PersonGrain(
         return await View(outcome, command.By, cancellation);
     }
 
+    public async Task<Refusal?> EndCredentials(
+        Command command,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
+    {
+        StaffAccount account = new(Id, organisation);
+        var issuers = await identities.LocalIssuers(account, cancellation);
+        var outcome = await Record(
+            command,
+            it => it.SignOutEverywhere(command.By, account, issuers),
+            AppendExtras.None,
+            cancellation
+        );
+        return outcome.Refusal;
+    }
+
     public Task<Outcome<Authority>> ActingFor(OrganisationId? chosen, CancellationToken cancellation) =>
         Task.FromResult(Journal.Durable.State.ActingFor(chosen));
 
@@ -242,6 +261,12 @@ internal sealed class PersonGrain(
 
     public Task<Role> RoleByMail(KeyId key, KeyRequest request, CancellationToken cancellation) =>
         Task.FromResult(Journal.Durable.State.RoleByMail(key, request, mailSignIn));
+
+    public Task<PersonAccess> AccessTo(OrganisationId organisation, CancellationToken cancellation) =>
+        Task.FromResult(Journal.Durable.State.AccessTo(organisation));
+
+    public Task<PersonAccess> AccessWith(KeyId key, KeyRequest request, CancellationToken cancellation) =>
+        Task.FromResult(Journal.Durable.State.AccessWith(key, request, mailSignIn));
 
     public Task<bool> IsKnown(CancellationToken cancellation)
     {

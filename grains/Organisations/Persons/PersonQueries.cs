@@ -62,6 +62,25 @@ internal sealed class PersonQueries(IReadModel readModel, Identities identities,
         );
     }
 
+    public Task<string?> OwnName(Caller by, CancellationToken cancellation) =>
+        NameOf(readModel, by.Person, cancellation);
+
+    /// <summary>Null for nobody, and for an erased person.</summary>
+    public static async Task<string?> NameOf(IReadModel readModel, PersonId? person, CancellationToken cancellation)
+    {
+        if (person is not { } id)
+        {
+            return null;
+        }
+
+        var names = await readModel.Query(
+            $"SELECT name FROM person WHERE id = {id.Value}",
+            row => row.TextOrNull("name"),
+            cancellation
+        );
+        return names.SingleOrDefault();
+    }
+
     /// <summary>The staff who have an operator's key.</summary>
     private async Task<ImmutableArray<string>> Operators(OrganisationId organisation, CancellationToken cancellation)
     {

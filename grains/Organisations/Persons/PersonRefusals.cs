@@ -31,6 +31,8 @@ internal static class PersonRefusals
         RefusalKind.Forbidden, "person.not_leader", "Only leaders and operators can register people. Use a key with one of these roles.");
     public static Refusal NotTheirLeader { get; } = new(
         RefusalKind.Forbidden, "staff.not_leader", "Only the organisation's leaders and operators can manage its staff. Use a key with one of these roles.");
+    public static Refusal SignInAgain { get; } = new(
+        RefusalKind.Forbidden, "person.sign_in_again", "Signing a person out everywhere needs a sign-in within the last 12 hours. Sign in again.");
     public static Refusal NotTheirOwnKey { get; } = new(
         RefusalKind.Forbidden, "identity.not_oneself",
         "Only the person can link a sign-in identity, with their own key. A leader issues it as an invitation.");

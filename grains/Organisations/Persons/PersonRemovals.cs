@@ -1,5 +1,6 @@
 using NetworkBackend.Attention;
 using NetworkBackend.Callers;
+using NetworkBackend.Keys;
 using NetworkBackend.Members;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
@@ -7,12 +8,14 @@ using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Persons;
 
-/// <summary>Removed and lowered roles, unlinked sign-ins, and ended sign-in addresses. An erased person is in the log as an erasure.</summary>
+/// <summary>Removed and lowered roles, unlinked sign-ins, and ended credentials. An erased person is in the log as an erasure.</summary>
 internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
 {
     private const string RoleRemoved = "role-removed";
     private const string SignInUnlinked = "sign-in-unlinked";
     private const string AddressEnded = "sign-in-address-ended";
+    private const string EarlierSignInsEnded = "sign-ins-ended";
+    private const string SignedOut = "signed-out-everywhere";
 
     public IEnumerable<Removal> In(Transition<Person, PersonEvent> change)
     {
@@ -27,6 +30,12 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
             .. Removal.Lost(AddressEnded, AddressIds(change.Before), AddressIds(change.After)),
             // Never reversed: the identity that is linked later can be another one.
             .. change.Events.OfType<IdentityUnlinked>().Select(it => new Removal(SignInUnlinked, it.Issuer)),
+            .. change
+                .Events.OfType<SignInsEnded>()
+                .Select(it => new Removal(EarlierSignInsEnded, it.Organisation.Value)),
+            .. change
+                .Events.OfType<SignedOutEverywhere>()
+                .Select(it => new Removal(SignedOut, $"{it.Organisation},{it.KeptSession}")),
         ];
     }
 
@@ -39,6 +48,8 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
                 context.Id
             ),
             AddressEnded => EndAddress(state, new(removal.Subject)),
+            EarlierSignInsEnded when state.IsRegistered => new SignInsEnded(new(removal.Subject)),
+            SignedOut when state.IsRegistered => SignOut(removal, new(context.Id)),
             _ => Decision.AlreadySo,
         };
 
@@ -68,6 +79,13 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
                 UnsavedTextGrain.Forget(person, organisation),
             ],
         };
+    }
+
+    private static Decision<PersonEvent> SignOut(Removal removal, PersonId person)
+    {
+        StaffAccount account = new(person, new(removal.Parts[0]));
+        KeyId? keptSession = KeyId.TryFrom(removal.Parts[1], out var session) ? session : null;
+        return Person.EndCredentials(account, keptSession);
     }
 
     private static IEnumerable<SignInAddressId> AddressIds(Person person) => person.SignInAddresses.Select(it => it.Id);

@@ -42,6 +42,17 @@ internal static class SignInAddressRows
     public static Statement Forget(PersonId person) =>
         Erasing($"DELETE FROM sign_in_address WHERE person = {person.Value}");
 
+    public static Task<ImmutableArray<PersonSignInAddress>> Of(
+        IReadModel readModel,
+        PersonId person,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"SELECT organisation, address FROM sign_in_address WHERE person = {person.Value} ORDER BY organisation, address",
+            row => new PersonSignInAddress(new(row.Text("organisation")), row.Text("address")),
+            cancellation
+        );
+
     /// <summary>The page for which a link was requested; null for none.</summary>
     public static async Task<string?> PageOf(
         IReadModel readModel,

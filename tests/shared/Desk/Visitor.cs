@@ -105,7 +105,7 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
     /// </summary>
     public Task Press(string button, params (string Name, object? Value)[] typed) =>
         Press(
-            Page.QuerySelectorAll<IHtmlButtonElement>("button").FirstOrDefault(it => it.TextContent.Trim() == button)
+            Page.QuerySelectorAll<IHtmlButtonElement>("button").FirstOrDefault(it => HasLabel(it, button))
                 ?? throw new InvalidOperationException($"no button '{button}' in {Text}"),
             typed
         );
@@ -238,5 +238,18 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
                 await Task.Delay(wait, cancellationToken);
             }
         }
+    }
+
+    /// <summary>Tests generate their people's names, so "Logg inn" also finds "Logg inn som Kari-17".</summary>
+    private static bool HasLabel(IHtmlButtonElement button, string label)
+    {
+        var text = button.TextContent.Trim();
+        return label switch
+        {
+            _ when text == label => true,
+            "Logg inn" => text.StartsWith("Logg inn som ", StringComparison.Ordinal),
+            "Sign in" => text.StartsWith("Sign in as ", StringComparison.Ordinal),
+            _ => false,
+        };
     }
 }

@@ -45,7 +45,7 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
         await phone.ShowsNo("Per Prøvesen");
         await phone.Press("Send meg en lenke");
         await phone.Open(await LinkTo("/logg-inn"));
-        await phone.Press("Logg inn");
+        await phone.SignIn();
 
         Assert.Matches("(?s)Per Prøvesen.*40 40 40 40", await phone.Text());
         Assert.Equal(4, phone.Taps);
@@ -77,7 +77,7 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
     private async Task SetAddress(Device phone)
     {
         await phone.Open($"/logg-inn?kode={await Visitor.Link(server, "fyret", "leader")}");
-        await phone.Press("Logg inn");
+        await phone.SignIn();
         await phone.Fill("innloggingsadresse", inbox.Address);
         await phone.Press("Bruk e-post");
         await phone.Open(await inbox.NextLink());
@@ -99,7 +99,7 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
         await computer.Fill("innloggingsadresse", inbox.Address);
         await computer.Press("Send meg en lenke");
         await computer.Open(await LinkTo("/logg-inn"));
-        await computer.Press("Logg inn");
+        await computer.SignIn();
         await computer.Follow("Nytt kurs i vinter");
 
         Assert.Equal("Nytt kurs i vinter", await computer.Page.GetByRole(AriaRole.Textbox).First.InputValueAsync());
@@ -158,6 +158,8 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
 
         public Task Press(string button) =>
             Navigate(SiteInABrowser.Follow(Page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true })));
+
+        public Task SignIn() => Navigate(SiteInABrowser.Follow(SiteInABrowser.SignInButton(Page)));
 
         public Task Follow(string link) =>
             Navigate(SiteInABrowser.Follow(Page.GetByRole(AriaRole.Link, new() { Name = link, Exact = true })));

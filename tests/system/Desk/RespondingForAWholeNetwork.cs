@@ -131,7 +131,7 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
         var page = await context.NewPageAsync();
         var site = server.Public.Http.BaseAddress;
         await page.GotoAsync($"{site}logg-inn?kode={await Visitor.Link(server, centres[0], "leader")}");
-        await SiteInABrowser.Follow(page.GetByRole(AriaRole.Button, new() { Name = "Logg inn", Exact = true }));
+        await SiteInABrowser.Follow(SiteInABrowser.SignInButton(page));
         return new(page, $"{site}desk/{centres[0]}");
     }
 }

@@ -187,7 +187,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         var page = await context.NewPageAsync();
         var site = server.Public.Http.BaseAddress;
         await page.GotoAsync($"{site}logg-inn?kode={await Visitor.Link(server, id, "leader")}");
-        await SiteInABrowser.Follow(page.GetByRole(AriaRole.Button, new() { Name = "Logg inn", Exact = true }));
+        await SiteInABrowser.Follow(SiteInABrowser.SignInButton(page));
         return new(page, $"{site}desk/{id}");
     }
 

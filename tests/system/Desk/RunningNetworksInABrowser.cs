@@ -94,7 +94,7 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
         foreach (var name in new[] { Centre, OtherCentre, Municipality, Governor, Association, Institute, Peers })
         {
             await Open($"/logg-inn?kode={await Visitor.Link(site, Id(name), "leader")}");
-            await Press("Logg inn");
+            await Tap(SiteInABrowser.Follow(SiteInABrowser.SignInButton(page)));
         }
     }
 

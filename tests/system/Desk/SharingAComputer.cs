@@ -82,7 +82,7 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
     {
         await page.GotoAsync($"{site.Address}/logg-inn?kode={await Visitor.Link(site, "sagatun", "leader")}");
         await page.Locator("[name=delt]").First.CheckAsync();
-        await Submit(page, "Logg inn");
+        await Submit(page, await SiteInABrowser.SignInButton(page).InnerTextAsync());
         await KeepTheList(page);
         await AnswerARequest(page);
         await page.GotoAsync($"{Desk}/meg");

@@ -59,7 +59,7 @@ public sealed class StartingInABrowser(SiteInAnOrdinaryWeek site, RunningGateway
 
     private async Task SignIn(IPage page)
     {
-        await SiteInABrowser.Follow(page.GetByRole(AriaRole.Button, new() { Name = "Logg inn", Exact = true }));
+        await SiteInABrowser.Follow(SiteInABrowser.SignInButton(page));
         Assert.DoesNotContain("logg-inn", page.Url, StringComparison.Ordinal);
         await Examine(page);
     }

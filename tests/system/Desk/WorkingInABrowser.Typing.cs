@@ -148,7 +148,7 @@ public partial class WorkingInABrowser
         var page = await context.NewPageAsync();
         await page.GotoAsync($"{site.Address}/logg-inn?kode={await Visitor.Link(site, "sagatun", "editor")}");
         await page.GetByLabel("Andre bruker også denne maskinen").CheckAsync();
-        await Press(page, "Logg inn");
+        await SiteInABrowser.Follow(SiteInABrowser.SignInButton(page));
         await page.GetByText("Du er logget inn").WaitForAsync();
         await page.GotoAsync($"{site.Address}/desk/sagatun/svar/ny");
         await context.SetOfflineAsync(true);
@@ -163,7 +163,8 @@ public partial class WorkingInABrowser
         await page.GetByText("Tatt vare på", new() { Exact = true }).WaitForAsync(new() { Timeout = 60_000 });
         Assert.Empty(await page.EvaluateAsync<string[]>(StoredTexts));
 
-        await page.GotoAsync($"{site.Address}/desk/sagatun/meg");
+        await page.GotoAsync($"{site.Address}/desk/sagatun");
+        await page.Locator("header nav summary").ClickAsync();
         await Press(page, "Logg ut");
         await page.GetByText("Du er logget ut").WaitForAsync();
 

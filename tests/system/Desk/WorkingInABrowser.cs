@@ -79,7 +79,7 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
         )!.Value.GetProperty("authenticatorId").GetString()!;
         var address = site.Address.Replace("127.0.0.1", "localhost", StringComparison.Ordinal); // passkeys belong to names, not to numbers
         await page.GotoAsync($"{address}/logg-inn?kode={await Visitor.Link(site, "sagatun", "leader")}");
-        await Press(page, "Logg inn");
+        await SiteInABrowser.Follow(SiteInABrowser.SignInButton(page));
         await PressAndWaitFor(page, "Lag passnøkkel", "Passnøkkelen er lagret");
         await page.GotoAsync($"{address}/desk/sagatun/meg");
         await PressAndWaitFor(page, "Lag passnøkkel", "Du har en passnøkkel her fra før");

@@ -109,7 +109,7 @@ public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGate
         await browser.Start();
         var code = await Visitor.Link(gateway, centre, "leader");
         await browser.Open($"{gateway.Public.Http.BaseAddress}logg-inn?kode={code}&sprak=nb");
-        await browser.Press("Logg inn");
+        await browser.Click("//button[starts-with(., 'Logg inn som')]");
         await browser.Find("//h1[. = 'Venter på deg']");
     }
 

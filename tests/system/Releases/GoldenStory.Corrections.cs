@@ -268,6 +268,18 @@ internal sealed partial class GoldenStory
         await leader.Press("Slett alt for godt");
     }
 
+    private async Task EndedCredentials()
+    {
+        using var colleague = await AtTheDesk("Eva Vikar", "editor");
+        await colleague.Follow("Meg");
+        await colleague.Follow("Logg ut overalt");
+        await colleague.Press("Logg ut overalt");
+
+        var role = $"/v1/centres/kbt/staff/{colleague.CurrentId}";
+        await Send(HttpMethod.Delete, role);
+        await Send(HttpMethod.Put, role, new { role = "reader" });
+    }
+
     private async Task<Visitor> AtTheDesk(string name, string role)
     {
         var person = await Id(HttpMethod.Post, "/v1/persons", new { name });

@@ -52,6 +52,7 @@ internal sealed partial class GoldenStory(HttpClient by)
         await DeletedDraft();
         await MirroredPost();
         await ErasedTexts();
+        await EndedCredentials();
         await Offerings();
         await BorrowedHouse();
         await Recommendations();

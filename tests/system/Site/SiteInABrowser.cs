@@ -59,11 +59,14 @@ public class SiteInABrowser : RunningGateway, IAsyncLifetime
     internal async Task SignIn(IPage page, string code)
     {
         await page.GotoAsync($"{Address}/logg-inn?kode={code}");
-        await page.GetByRole(AriaRole.Button, new() { Name = "Logg inn", Exact = true }).ClickAsync();
+        await SignInButton(page).ClickAsync();
 
         // Asks the page for its URL. Waiting for the event of the navigation can miss it.
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/desk/"), new() { Timeout = 60_000 });
     }
+
+    /// <summary>The button on the page of a sign-in link, whichever person it names.</summary>
+    internal static ILocator SignInButton(IPage page) => page.GetByRole(AriaRole.Button, new() { Name = "Logg inn" });
 
     /// <summary>What axe finds, and pages that are wider than the screen; a line each.</summary>
     /// <param name="addresses">The pages.</param>

@@ -19,6 +19,7 @@ public class EventsInARestore
         offering: written moved host_answered network_removed
         page: removed
         person: authority_granted authority_revoked identity_unlinked sign_in_address_confirmed sign_in_address_revoked
+        person: sign_ins_ended signed_out_everywhere
         source: stopped removed
         update: edited revised consent_given invitation_taken_back scheduled unscheduled withdrawn
         update: draft_deleted network_removed

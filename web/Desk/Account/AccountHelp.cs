@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Web.Desk.Colleagues;
 using NetworkBackend.Web.Desk.Help;
 using NetworkBackend.Web.Desk.SignIn;
 using NetworkBackend.Web.Desk.SignInByMail;
@@ -44,6 +45,12 @@ internal static class AccountHelp
                     "Får telefonen innloggingslenkene dine på e-post? Bytt da passordet til e-posten først.",
                     "Får telefonen innloggingslenkene dine på e-post? Byt då passordet til e-posten først.",
                     "If the phone gets your sign-in links by e-mail, change your e-mail password first."]),
+            new(words.SomebodyElseInside,
+                words[
+                    $"Velg **{words.SignOutEverywhere}**. En leder kan også gjøre det for deg, under **{words.Colleagues}**.",
+                    $"Vel **{words.SignOutEverywhere}**. Ein leiar kan òg gjere det for deg, under **{words.Colleagues}**.",
+                    $"Choose **{words.SignOutEverywhere}**. A leader can also do it for you, under **{words.Colleagues}**."],
+                words.ChangeMailPassword),
         ];
     }
 }

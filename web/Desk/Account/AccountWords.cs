@@ -9,10 +9,10 @@ internal static class AccountWords
     {
         public string Me => words["Meg", "Meg", "Me"];
         public string YourMail => words["Varsler på e-post", "Varsel på e-post", "Notifications by e-mail"];
-        public string HowNextTime => words[
-            "Hvordan vil du logge inn neste gang?",
-            "Korleis vil du logge inn neste gong?",
-            "How will you sign in next time?"];
+        public string HowNextTime(string name) => words[
+            $"Hvordan vil du logge inn neste gang, {name}?",
+            $"Korleis vil du logge inn neste gong, {name}?",
+            $"How will you sign in next time, {name}?"];
         public string PasskeyInShort => words[
             "Med fingeravtrykk, ansikt eller skjermlås:",
             "Med fingeravtrykk, ansikt eller skjermlås:",

@@ -1,17 +1,21 @@
 using NetworkBackend.Attention;
 using NetworkBackend.Keys;
+using NetworkBackend.Web.Desk.Colleagues;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.SignIn;
 
 namespace NetworkBackend.Web.Desk.Account;
 
-/// <summary>What the first page says about the caller's next sign-in.</summary>
+/// <summary>What the desk says about the caller's next sign-in.</summary>
 /// <param name="Address">The caller's sign-in address.</param>
 /// <param name="OffersPasskey">True if the card offers a passkey.</param>
 /// <param name="OffersMail">True if the card offers a sign-in address.</param>
 /// <param name="DependsOnOthers">True for staff who have neither.</param>
 public sealed record NextSignIn(OwnSignInAddress Address, bool OffersPasskey, bool OffersMail, bool DependsOnOthers)
 {
+    /// <summary>The caller's name; null for an operator without a person.</summary>
+    public string? Name { get; init; }
+
     internal static async Task<NextSignIn> Of(DeskRequest request, IGrainFactory grains, CancellationToken cancellation)
     {
         var address = await grains.SignInAddresses.Own(request.By, cancellation);
@@ -20,15 +24,23 @@ public sealed record NextSignIn(OwnSignInAddress Address, bool OffersPasskey, bo
         var hasPasskeyHere = passkeys.Any(it => it.Request.Label == DeviceNames.Of(request.Device));
 
         string? done = request.Query[DeskResponse.DoneParameter];
-        var isSharedDevice = done == SignInMessages.SignedInOnSharedDevice.Key;
-        var hasJustSignedIn = (done == SignInMessages.SignedIn.Key || isSharedDevice) && !request.By.IsOldSession;
+        var isTimeToAsk =
+            done == SignInMessages.SignedIn.Key
+            || done == SignInMessages.SignedInOnSharedDevice.Key
+            || done == ColleagueMessages.SignedOutElsewhere.Key;
+
+        // Only the session of a shared device expires before it becomes old.
+        var isSharedDevice = keys.Any(it => it.Id == request.By.Key && it.Request.Expires <= address.RecentUntil);
         var lacksAddress = request.By.Person is not null && address.Usable is null;
-        var showsCard = hasJustSignedIn && lacksAddress && !hasPasskeyHere;
+        var showsCard = isTimeToAsk && !request.By.IsOldSession && lacksAddress && !hasPasskeyHere;
         return new(
             address,
             OffersPasskey: showsCard && !isSharedDevice,
             OffersMail: showsCard && address.IsOffered,
             DependsOnOthers: lacksAddress && passkeys.IsEmpty && !request.By.IsOperator
-        );
+        )
+        {
+            Name = await grains.PersonQueries.OwnName(request.By, cancellation),
+        };
     }
 }

@@ -116,6 +116,15 @@ internal sealed class CentreForm : Form
         }
 
         var profile = model.Profile.Bind(request) with { Picture = edit.Picture ?? new PictureId("") };
+        var addresses = request.At.Grains.SignInAddresses;
+        if (
+            await addresses.CheckContact(request.By, model.Centre.Id, profile.Contact?.Email, cancellation) is
+            { } refusal
+        )
+        {
+            return refusal;
+        }
+
         var command = request.Command(expected: Expected(edit, model.Profile));
         var centre = request.At.Grains.Centre(model.Centre.Id);
         return (await centre.Edit(command, profile, edit.PictureAlt, request.ErasesEarlier, cancellation)).Refusal;

@@ -1,4 +1,7 @@
 using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Centres;
+using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Versions;
 using NetworkBackend.Web.Desk.Layout;
@@ -40,11 +43,27 @@ internal sealed class ProfileVersions(IGrainFactory grains) : IWrittenTogether
                     : new(form.TextsOf(earlier), async (command, expected) =>
                     {
                         var conditional = command with { Expected = expected };
-                        return (await grain.Put(conditional, form.Restore(earlier), cancellation)).Refusal;
+                        return await Restore(conditional, centre.Id, form.Restore(earlier), cancellation);
                     }),
         };
 
         Task<Outcome<ImmutableArray<CentreVersion>>> Versions(long before, int limit) =>
             grains.VersionQueries.OfCentre(request.By, request.Organisation, before, limit, cancellation);
+    }
+
+    private async Task<Refusal?> Restore(
+        Command command,
+        OrganisationId centre,
+        CentreProfile profile,
+        CancellationToken cancellation
+    )
+    {
+        var refusal = await grains.SignInAddresses.CheckContact(
+            command.By,
+            centre,
+            profile.Contact?.Email,
+            cancellation
+        );
+        return refusal ?? (await grains.Centre(centre).Put(command, profile, cancellation)).Refusal;
     }
 }

@@ -14,10 +14,14 @@ internal static class ColleaguePaths
     }
 }
 
-/// <summary>The form that changes a colleague, and the page below it.</summary>
+/// <summary>The form that changes a colleague, and the pages below it.</summary>
 internal sealed record ColleagueLinks(string Path) : DeskAddress(Path)
 {
     public static ColleagueLinks Route { get; } = DeskLinks.Routes.Colleague(new("{id}"));
 
     public string Remove => $"{Path}/fjern";
+
+    public string SignOutEverywhere => $"{Path}/logg-ut-overalt";
+
+    public string SignedOut => $"{Path}/logget-ut";
 }

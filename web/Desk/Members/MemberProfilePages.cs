@@ -59,9 +59,20 @@ internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer rend
 
     private async Task<Outcome<DeskResponse>> Write(Edit edit, MemberProfileModel model, CancellationToken cancellation)
     {
-        var saved = await grains
-            .Member(edit.Request.Organisation)
-            .Put(edit.Command, model.Form.Bind(edit.Request), cancellation);
+        var member = edit.Request.Organisation;
+        var profile = model.Form.Bind(edit.Request);
+        var refusal = await grains.SignInAddresses.CheckContact(
+            edit.Request.By,
+            member,
+            profile.RecoveryContacts,
+            cancellation
+        );
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var saved = await grains.Member(member).Put(edit.Command, profile, cancellation);
         return saved.Select(_ => DeskResponse.To(edit.Request.Path, SharedMessages.Saved));
     }
 }

@@ -31,14 +31,24 @@ internal sealed class SignInMessages : IDeskMessages
     [
         new(
             "mail.address_public",
-            "Denne adressen står på den åpne siden deres. Bruk en annen, som bare du leser.",
-            "Denne adressa står på den opne sida dykkar. Bruk ei anna, som berre du les.",
-            "This address is on your public page. Use another one, which only you read."),
+            "Denne adressen står på den åpne siden deres, eller hos et annet senter. Bruk en annen, som bare du leser.",
+            "Denne adressa står på den opne sida dykkar, eller hos eit anna senter. Bruk ei anna, som berre du les.",
+            "This address is on your public page, or on another centre’s. Use another one, which only you read."),
         new(
             "mail.address_taken",
             "En kollega logger inn med denne adressen. Bruk en som bare du leser.",
             "Ein kollega loggar inn med denne adressa. Bruk ei som berre du les.",
             "A colleague signs in with this address. Use one that only you read."),
+        new(
+            "mail.address_shared",
+            "En kollega får varsler til denne adressen. Bruk en som bare du leser.",
+            "Ein kollega får varsel til denne adressa. Bruk ei som berre du les.",
+            "A colleague gets notifications at this address. Use one that only you read."),
+        new(
+            "mail.address_signs_in",
+            "En av dere logger inn med denne e-postadressen, og vi sender ikke innloggingslenker til offentlige adresser. Bruk en annen adresse her, eller bytt innloggingsadressen først.",
+            "Ein av dykk loggar inn med denne e-postadressa, og vi sender ikkje innloggingslenker til offentlege adresser. Bruk ei anna adresse her, eller byt innloggingsadressa først.",
+            "One of you signs in with this e-mail address, and we send no sign-in links to public addresses. Use another address here, or change the sign-in address first."),
         new(
             "mail.address_unchanged",
             "Du logger allerede inn med denne adressen.",

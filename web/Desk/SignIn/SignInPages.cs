@@ -3,6 +3,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Keys;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Web.Desk.Colleagues;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.SignInByMail;
 using NetworkBackend.Web.Layout;
@@ -17,12 +18,20 @@ public sealed record SignInModel(string Code, string Wanted)
     /// <summary>Where the opened link leads; null if there is none.</summary>
     public SignInLinkTarget? Link { get; init; }
 
+    /// <summary>Another person's session in this browser, which the link would end; null if there is none.</summary>
+    public OtherSession? Other { get; init; }
+
     /// <summary>True if an app shows the page, and not the browser that the person will use tomorrow; null if that is unknown.</summary>
     public bool? IsWithinApp { get; init; } = false;
 
     /// <summary>The id of a passkey that the device still has, although it was removed here; else null.</summary>
     public string? RemovedPasskey { get; init; }
 }
+
+/// <summary>A session of somebody other than the person whom a link signs in.</summary>
+/// <param name="Name">The name of its person.</param>
+/// <param name="Home">The path of its first page.</param>
+public sealed record OtherSession(string Name, string Home);
 
 /// <summary>The model of the page that asks for a recent sign-in.</summary>
 /// <param name="Wanted">The path to return to.</param>
@@ -38,6 +47,9 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
 {
     /// <summary>The field with the organisation of the session to confirm; empty for the installation.</summary>
     public const string ConfirmedSession = "okt";
+
+    /// <summary>The field of a form that has warned that it ends another person's session.</summary>
+    public const string SwitchesPerson = "bytt";
 
     public ImmutableArray<DeskPage> Pages =>
         [
@@ -63,6 +75,7 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
             SignInModel model = new(code, wanted)
             {
                 Link = link,
+                Other = await OtherSessionFor(request, link, cancellation),
                 IsWithinApp = DeviceNames.IsWithinApp(request.Device),
             };
             return await renderer.Desk<SignInPage>(request.At, model);
@@ -102,6 +115,13 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
         if (link?.Page is { } page)
         {
             request = request.WithFields(("til", page));
+        }
+
+        // A pasted link, or a page from before the other person signed in, has shown no warning yet.
+        if (!request.Has(SwitchesPerson) && await OtherSessionFor(request, link, cancellation) is { } other)
+        {
+            SignInModel warning = new(code, request.Text("til")) { Link = link, Other = other };
+            return await renderer.Desk<SignInPage>(request.At, warning);
         }
 
         var session = await grains
@@ -246,14 +266,46 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     /// <summary>True if this browser has what the link would give. People ask for a mailed link because their session is old.</summary>
     private async Task<bool> CanSkip(DeskRequest request, SignInLinkTarget link, CancellationToken cancellation)
     {
-        var session = request.Sessions.FirstOrDefault(it => it.Organisation == link.Organisation);
+        var caller = await SignedInAt(request, link.Organisation, cancellation);
+        return caller is not null && caller.Person == link.Person && !(link.IsMailed && caller.IsOldSession);
+    }
+
+    private async Task<OtherSession?> OtherSessionFor(
+        DeskRequest request,
+        SignInLinkTarget? link,
+        CancellationToken cancellation
+    )
+    {
+        if (link is not { Works: true })
+        {
+            return null;
+        }
+
+        var caller = await SignedInAt(request, link.Organisation, cancellation);
+        if (caller is null || caller.Person == link.Person)
+        {
+            return null;
+        }
+
+        var name = await grains.PersonQueries.OwnName(caller, cancellation);
+        return new(name ?? request.At.Words.MayDo(caller.Role), HomeOf(link.Organisation));
+    }
+
+    /// <summary>The caller of this browser's session for an organisation; null if it has no valid one.</summary>
+    private async Task<Caller?> SignedInAt(
+        DeskRequest request,
+        OrganisationId? organisation,
+        CancellationToken cancellation
+    )
+    {
+        var session = request.Sessions.FirstOrDefault(it => it.Organisation == organisation);
         if (session is null || KeyId.In(session.Key) is not { } key)
         {
-            return false;
+            return null;
         }
 
         var caller = await grains.ApiKey(key).Authenticate(session.Key, cancellation);
-        return caller.Succeeded && !(link.IsMailed && caller.Value.IsOldSession);
+        return caller.Value;
     }
 
     private static string HomeOf(OrganisationId? organisation) =>

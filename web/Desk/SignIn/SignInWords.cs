@@ -34,6 +34,22 @@ internal static class SignInWords
             "Utan passnøkkel treng du ei ny lenke etter 12 timar for å sjå kven som kjem, leggje til kollegaer eller lage passnøkkelen.",
             "Without a passkey, you need a new link after 12 hours to see who is coming, add colleagues or create the passkey."];
         public string SignIn => words["Logg inn", "Logg inn", "Sign in"];
+        public string SignInAs(string name) => words[
+            $"Logg inn som {name}",
+            $"Logg inn som {name}",
+            $"Sign in as {name}"];
+        public string SignedInAs(string name) => words[
+            $"Innlogget som {name}",
+            $"Innlogga som {name}",
+            $"Signed in as {name}"];
+        public string StayAs(string name) => words[
+            $"Fortsett som {name}",
+            $"Hald fram som {name}",
+            $"Continue as {name}"];
+        public string LinkSignsOut(string name) => words[
+            $"Lenken er til en annen person, og virker bare én gang. Bruker du den her, blir {name} logget ut.",
+            $"Lenka er til ein annan person, og verkar berre éin gong. Bruker du henne her, blir {name} logga ut.",
+            $"The link is for somebody else, and works only once. If you use it here, {name} is signed out."];
         public string SignInHere => words[
             "Trykk på knappen for å logge inn på denne enheten.",
             "Trykk på knappen for å logge inn på denne eininga.",

@@ -1,3 +1,4 @@
+using NetworkBackend.Web.Desk.Colleagues;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.SignInByMail;
@@ -18,6 +19,10 @@ internal static class SignInMailWords
             "Alle som leser denne postkassen, kan logge inn som deg og se hvem som kommer.",
             "Alle som les denne postkassa, kan logge inn som deg og sjå kven som kjem.",
             "Anybody who reads this mailbox can sign in as you, and see who is coming."];
+        public string ColleaguesSeeAddress => words[
+            "Kollegene dine kan se adressen.",
+            "Kollegaene dine kan sjå adressa.",
+            "Your colleagues can see the address."];
         public string UseMail => words["Bruk e-post", "Bruk e-post", "Use e-mail"];
         public string SetSignInAddress => words[
             "Velg innloggingsadresse",
@@ -40,17 +45,21 @@ internal static class SignInMailWords
             "Då blir du logga ut overalt der du kom inn med e-post, kanskje òg her. Du treng passnøkkel eller ei ny lenke for å kome inn att.",
             "You are then signed out wherever you signed in by e-mail, perhaps here too. You need a passkey or a new link to get back in."];
         public string RemovingTheirAddressMeans => words[
-            "Fjerner du adressen, blir alle som kom inn med den, logget ut.",
-            "Fjernar du adressa, blir alle som kom inn med henne, logga ut.",
-            "Removing the address signs out everybody who signed in with it."];
+            "Fjerner du adressen, blir enheter som kom inn med e-post, logget ut.",
+            "Fjernar du adressa, blir einingar som kom inn med e-post, logga ut.",
+            "Removing the address signs out the devices that signed in by e-mail."];
+        public string RemovingAddressLeaves => words[
+            $"Passnøkler, andre lenker og andre innlogginger virker fortsatt. Kan noen andre ha vært inne, velger du «{words.SignOutEverywhere}».",
+            $"Passnøklar, andre lenker og andre innloggingar verkar framleis. Kan nokon andre ha vore inne, vel du «{words.SignOutEverywhere}».",
+            $"Passkeys, other links and other sign-ins keep working. If somebody else may have got in, choose “{words.SignOutEverywhere}”."];
         public string CheckSignInAddresses => words[
             "Sjekk innloggingsadressene",
             "Sjekk innloggingsadressene",
             "Check the sign-in addresses"];
-        public string LeaderMayReadOthers => words[
-            "En leder kan ha satt opp en adresse for en kollega. Fjern adresser som lederen kan lese, under Kolleger. Lederens egen slutter å virke av seg selv.",
-            "Ein leiar kan ha sett opp ei adresse for ein kollega. Fjern adresser som leiaren kan lese, under Kollegaer. Leiaren si eiga sluttar å verke av seg sjølv.",
-            "A leader may have set an address for a colleague. Under Colleagues, remove any address that this leader can read. Their own address ends by itself."];
+        public string ColleagueMayReadOthers => words[
+            $"Kollegaen kan ha satt opp sin egen postkasse for en annen. Velg i så fall «{words.SignOutEverywhere}» for den andre, under Kolleger. Kollegaens egen adresse slutter å virke av seg selv.",
+            $"Kollegaen kan ha sett opp si eiga postkasse for ein annan. Vel i så fall «{words.SignOutEverywhere}» for den andre, under Kollegaer. Kollegaen si eiga adresse sluttar å verke av seg sjølv.",
+            $"This colleague may have set their own mailbox for somebody else. If so, choose “{words.SignOutEverywhere}” for that person, under Colleagues. Their own address ends by itself."];
         public string AddressBecamePublic => words[
             "Innloggingsadressen står nå på den åpne siden deres, så vi sender ingen lenker dit.",
             "Innloggingsadressa står no på den opne sida dykkar, så vi sender ingen lenker dit.",

@@ -72,7 +72,8 @@ internal sealed class TokenCallers(IGrainFactory grains, ApiOperations operation
 
         var credential = presented.Credential(outcome.Value.Organisation, link.Credential);
         Caller caller = new(link.Person, outcome.Value.Organisation, outcome.Value.Role, Scopes: [], credential);
-        return (caller, null);
+        var access = await grains.Person(link.Person).AccessTo(outcome.Value.Organisation, cancellation);
+        return (caller with { Generation = access.Generation }, null);
     }
 
     private async Task<(Caller? Caller, Problem? Problem)> Organisation(

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Persons;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities.Participants;
@@ -20,9 +21,11 @@ internal sealed class ActivityDoor(
     public async Task<Outcome<DoorLink>> MakeLink(Command command, CancellationToken cancellation)
     {
         var id = RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 16);
+        var by = command.By;
+        var generation = await grains.GenerationFor(by, by.Person, by.Organisation, cancellation);
         var outcome = await activity.Record(
             command,
-            it => it.MakeDoorLink(command.By, id, activity.Now),
+            it => it.MakeDoorLink(by with { Generation = generation }, id, activity.Now),
             AppendExtras.None,
             cancellation
         );
@@ -100,7 +103,7 @@ internal sealed class ActivityDoor(
         return matches && await Works(door, cancellation) ? door : null;
     }
 
-    /// <summary>False after the day that follows the activity, and when its maker is no longer an organiser.</summary>
+    /// <summary>False after the day that follows the activity, and when its maker is no longer an organiser or was signed out everywhere.</summary>
     private async Task<bool> Works(DoorKey door, CancellationToken cancellation)
     {
         if (activity.State.DoorUntil <= activity.Now || !activity.AccessOf(door.Maker).IsOrganiser)

@@ -28,6 +28,23 @@ internal sealed partial class MailSignInPolicy(
         return AddressesIn(member.Value?.Profile.RecoveryContacts);
     }
 
+    /// <summary>The addresses that a new sign-in address must differ from.</summary>
+    public async Task<SharedAddresses> SharedFor(SignInMailbox pending, CancellationToken cancellation)
+    {
+        var own = await PublishedBy(pending.Organisation, cancellation);
+        var centres = await grains.CentreQueries.List(
+            kind: null,
+            region: null,
+            closed: null,
+            after: null,
+            limit: int.MaxValue,
+            cancellation
+        );
+        var ofCentres = centres.SelectMany(it => AddressesIn(it.Profile.Contact?.Email));
+        var ofColleagues = await mailboxes.ColleaguesNotificationAddresses(pending, cancellation);
+        return new([.. own, .. ofCentres], ofColleagues);
+    }
+
     /// <summary>The confirmed mailboxes with an address, except where the organisation has published it since.</summary>
     public async Task<ImmutableArray<SignInMailbox>> Recipients(string address, CancellationToken cancellation)
     {
@@ -43,7 +60,7 @@ internal sealed partial class MailSignInPolicy(
         return [.. recipients];
     }
 
-    private static ImmutableArray<string> AddressesIn(string? text) =>
+    public static ImmutableArray<string> AddressesIn(string? text) =>
         [.. Address().Matches(text ?? "").Select(it => it.Value)];
 
     [GeneratedRegex(@"[\w.+&'-]{1,64}@[\w.-]+", RegexOptions.CultureInvariant)]

@@ -125,6 +125,24 @@ internal sealed class SignInAddressesGrain(
         return [.. all.Where(it => it.IsConfirmed).Select(it => it.View(published))];
     }
 
+    public async Task<Refusal?> CheckContact(
+        Caller by,
+        OrganisationId organisation,
+        string? contact,
+        CancellationToken cancellation
+    )
+    {
+        if (!policy.IsOffered || !by.MayReadFor(organisation))
+        {
+            return null;
+        }
+
+        var before = await policy.PublishedBy(organisation, cancellation);
+        var after = MailSignInPolicy.AddressesIn(contact);
+        var all = await mailboxes.Of(organisation, cancellation);
+        return all.Any(it => it.BecomesPublic(before, after)) ? SignInMailRefusals.AddressSignsIn : null;
+    }
+
     /// <summary>Null for other keys. They never count as old, so they say nothing about a recent sign-in.</summary>
     private async Task<KeyView?> SessionOf(Caller by, CancellationToken cancellation)
     {
@@ -159,7 +177,7 @@ internal sealed class SignInAddressesGrain(
         }
 
         var ofOrganisation = await mailboxes.Of(pending.Organisation, cancellation);
-        var published = await policy.PublishedBy(pending.Organisation, cancellation);
-        return pending.Check(by, ofOrganisation, published, clock.Now());
+        var shared = await policy.SharedFor(pending, cancellation);
+        return pending.Check(by, ofOrganisation, shared, clock.Now());
     }
 }

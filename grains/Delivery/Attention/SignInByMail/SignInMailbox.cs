@@ -33,6 +33,11 @@ internal sealed record RequestedLink(KeyId Key, DateTimeOffset Requested, string
 /// <param name="IsFromSession">True if a session of the address's owner requested it.</param>
 internal sealed record CountedMail(KeyId Link, DateTimeOffset At, bool IsFromSession);
 
+/// <summary>The addresses whose mail other people are known to read.</summary>
+/// <param name="Published">The public addresses of the person's organisation, and of all centres.</param>
+/// <param name="NotifyingColleagues">The colleagues' addresses for notifications.</param>
+internal sealed record SharedAddresses(ImmutableArray<string> Published, ImmutableArray<string> NotifyingColleagues);
+
 /// <summary>A person's sign-in address at one organisation, and what was mailed to it.</summary>
 internal sealed record SignInMailbox(SignInAddressId Id, PersonId Person, OrganisationId Organisation, string Address)
 {
@@ -71,7 +76,7 @@ internal sealed record SignInMailbox(SignInAddressId Id, PersonId Person, Organi
     public Refusal? Check(
         Caller by,
         IEnumerable<SignInMailbox> ofOrganisation,
-        IEnumerable<string> published,
+        SharedAddresses shared,
         DateTimeOffset now
     )
     {
@@ -84,12 +89,17 @@ internal sealed record SignInMailbox(SignInAddressId Id, PersonId Person, Organi
             _ when by.Key != Session => MailedLinkRefusals.OtherSession,
             { IsOldSession: true } => MailedLinkRefusals.OldSession,
             _ when !EmailAddress.IsPossible(Address) => AttentionRefusals.NoAddress,
-            _ when SharesMailboxWith(published) => SignInMailRefusals.PublicAddress,
+            _ when SharesMailboxWith(shared.Published) => SignInMailRefusals.PublicAddress,
             _ when SharesMailboxWith(ofColleagues) => SignInMailRefusals.ColleaguesAddress,
             _ when own?.Address == Address => SignInMailRefusals.Unchanged,
+            _ when SharesMailboxWith(shared.NotifyingColleagues) => SignInMailRefusals.SharedAddress,
             _ => null,
         };
     }
+
+    /// <summary>True if this change of the organisation's public addresses would stop the links to this one.</summary>
+    public bool BecomesPublic(IEnumerable<string> before, IEnumerable<string> after) =>
+        IsConfirmed && SharesMailboxWith(after) && !SharesMailboxWith(before);
 
     public SignInAddressView View(IEnumerable<string> published) =>
         new(Person, Address, At, IsPublic: SharesMailboxWith(published));

@@ -35,6 +35,19 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
     public Task<ImmutableArray<SignInMailbox>> ConfirmedWith(string address, CancellationToken cancellation) =>
         Read("s.address = @p0 AND s.state = 'confirmed'", [SignInMailbox.Normalised(address)], cancellation);
 
+    public Task<ImmutableArray<string>> ColleaguesNotificationAddresses(
+        SignInMailbox own,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"""
+            SELECT n.address AS address FROM authority_row a JOIN attention n ON n.person = a.person AND n.organisation = a.organisation
+            WHERE a.organisation = {own.Organisation.Value} AND a.person <> {own.Person.Value} AND n.address IS NOT NULL
+            """,
+            row => row.Text("address"),
+            cancellation
+        );
+
     /// <summary>Replaces the person's pending address, and queues its e-mail. False if their role has just ended.</summary>
     public Task<bool> TryPropose(SignInMailbox pending, CancellationToken cancellation)
     {

@@ -32,6 +32,9 @@ public class DecidingOnSignInMail
     [InlineData("post+kari@fyret.example", "mail.address_public")]
     [InlineData("mailto:Ola@fyret.example", "mail.address_taken")]
     [InlineData("ola+2@fyret.example", "mail.address_taken")]
+    [InlineData("felles@fyret.example", "mail.address_shared")]
+    [InlineData("Alle <FELLES+kari@fyret.example>", "mail.address_shared")]
+    [InlineData("felles@varden.example", null)]
     [InlineData("Kari@fyret.example", "mail.address_unchanged")]
     [InlineData("", "mail.no_address")]
     [InlineData("a@fyret.example, b@fyret.example", "mail.no_address")]
@@ -42,12 +45,17 @@ public class DecidingOnSignInMail
         var colleagues = own with { Person = new("per-ola"), Address = "ola@fyret.example" };
         var pending = mailbox with { Address = SignInMailbox.Normalised(typed) };
 
-        Assert.Equal(refusal, pending.Check(kari, [own, colleagues], ["Post@Fyret.example."], noon)?.Code);
+        Assert.Equal(
+            refusal,
+            pending
+                .Check(kari, [own, colleagues], new(["Post@Fyret.example."], ["Felles+ola@Fyret.example"]), noon)
+                ?.Code
+        );
     }
 
     [Theory, InlineData(14, null), InlineData(15, "mail.link_ended")]
     public void a_confirmation_has_15_minutes(int minutes, string? refusal) =>
-        Assert.Equal(refusal, mailbox.Check(kari, [], [], noon.AddMinutes(minutes))?.Code);
+        Assert.Equal(refusal, mailbox.Check(kari, [], new([], []), noon.AddMinutes(minutes))?.Code);
 
     [Theory]
     [InlineData("/desk/fyret", true), InlineData("/desk/fyret/aktiviteter/act-1/folk", true)]

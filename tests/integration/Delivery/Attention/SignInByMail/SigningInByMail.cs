@@ -5,6 +5,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Attention.SignInByMail;
@@ -209,14 +210,86 @@ public class SigningInByMail(AgeingSessions gateway)
     {
         using var kari = await StaffMember.WithAddress(gateway);
 
-        await kari.Phone.Follow("Senteret");
-        await kari.Phone.Press("Lagre", ("epost", kari.Inbox.Address));
+        await Publish(kari.Centre, kari.Inbox.Address);
 
         Assert.Empty(await kari.Inbox.RequestLinks());
         await kari.Phone.Open(kari.Home);
         kari.Phone.Shows("vi sender ingen lenker dit");
         await kari.Propose(kari.Inbox.Address);
         kari.Phone.Shows("Denne adressen står på den åpne siden");
+        await kari.Phone.Follow("Senteret");
+        await kari.Phone.Press("Lagre", ("om", "Vi har kaffe."));
+        kari.Phone.Shows("Lagret");
+    }
+
+    [Fact]
+    public async Task the_centres_form_refuses_a_colleagues_sign_in_address()
+    {
+        using var kari = await StaffMember.WithAddress(gateway);
+        using var ola = await Visitor.For(gateway, kari.Centre);
+        var address = kari.Inbox.Address;
+        string[] spellings =
+        [
+            address,
+            address.ToUpperInvariant(),
+            $" {address} ",
+            $"Kari <{address}>",
+            $"mailto:{address}",
+            address.Replace("@", "+post@", StringComparison.Ordinal),
+        ];
+
+        foreach (var spelling in spellings)
+        {
+            await ola.Follow("Senteret");
+            await ola.Press("Lagre", ("epost", spelling));
+            ola.Shows("En av dere logger inn med denne e-postadressen");
+        }
+
+        Assert.True(await kari.Opens(await kari.Link()));
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task a_shared_address_is_refused_as_a_new_one_but_a_confirmed_one_works(bool isOfColleague)
+    {
+        using var kari = await StaffMember.WithAddress(gateway);
+        using var ola = await Visitor.For(gateway, isOfColleague ? kari.Centre : await gateway.Centre());
+        await ola.Follow(isOfColleague ? "Meg" : "Senteret");
+        await ola.Press("Lagre", ("epost", kari.Inbox.Address.ToUpperInvariant()));
+        Assert.True(await kari.Opens(await kari.Link()));
+        await kari.RevokeAddress(kari.Phone);
+
+        await kari.Propose(kari.Inbox.Address);
+
+        kari.Phone.Shows(isOfColleague ? "En kollega får varsler" : "hos et annet senter");
+    }
+
+    [Fact]
+    public async Task a_members_form_refuses_a_sign_in_address_among_its_contacts()
+    {
+        using var kari = await StaffMember.WithAddress(gateway, await gateway.Member());
+        await kari.Phone.Open($"{kari.Home}/organisasjonen");
+
+        await kari.Phone.Press("Lagre", ("kontakter", $"Skriv til {kari.Inbox.Address}."));
+        await kari.Phone.Press("Dette kan stå, publiser");
+
+        kari.Phone.Shows("En av dere logger inn med denne e-postadressen");
+    }
+
+    [Fact]
+    public async Task her_own_address_for_notifications_is_accepted_and_exported()
+    {
+        using var kari = await StaffMember.SignedIn(gateway);
+        kari.Phone.Shows("Kollegene dine kan se adressen");
+        await kari.Phone.Follow("Meg");
+        await kari.Phone.Press("Lagre", ("epost", kari.Inbox.Address));
+
+        await kari.SetAddress(kari.Inbox);
+
+        var export = await gateway.Operator.Get($"/v1/persons/{kari.Person}/export");
+        Assert.Equal(
+            kari.Inbox.Address,
+            export.Json.GetProperty("signInAddresses")[0].GetProperty("email").GetString()
+        );
     }
 
     [Fact]
@@ -250,10 +323,10 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task removing_a_leader_lists_the_colleagues_addresses()
+    public async Task removing_even_a_reader_lists_the_colleagues_addresses()
     {
         using var kari = await StaffMember.WithAddress(gateway);
-        using var leaving = await StaffMember.SignedIn(gateway, kari.Centre);
+        using var leaving = await StaffMember.SignedIn(gateway, kari.Centre, "reader");
 
         foreach (var page in new[] { "kolleger", $"kolleger/{leaving.Person}/fjern" })
         {
@@ -318,6 +391,11 @@ public class SigningInByMail(AgeingSessions gateway)
         await browser.Press("Send meg en lenke", ("innloggingsadresse", address));
         return browser.Page.DocumentElement.OuterHtml;
     }
+
+    private async Task Publish(string centre, string email) =>
+        (await gateway.Operator.Patch($"/v1/centres/{centre}", new { contact = new { email } }, IfMatch.Any)).IsStatus(
+            200
+        );
 
     private async Task<bool> IsStored(string address) =>
         await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), address) is not [];

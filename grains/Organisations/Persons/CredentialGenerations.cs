@@ -1,0 +1,36 @@
+using NetworkBackend.Keys;
+using NetworkBackend.Members;
+
+namespace NetworkBackend.Persons;
+
+/// <summary>Says which of a person's credentials still count in one organisation.</summary>
+/// <remarks>Each credential carries the generation in which it was made, so one event ends them all, whatever the clocks say.</remarks>
+internal sealed record CredentialGenerations(OrganisationId Organisation)
+{
+    /// <summary>The generation of new credentials. Sessions, passkeys and sign-in links count only in this one.</summary>
+    public int Current { get; init; }
+
+    /// <summary>The oldest generation whose API keys and door links count.</summary>
+    public int Oldest { get; init; }
+
+    /// <summary>The session that ended all others. It outlasts its generation and its sign-in address.</summary>
+    public KeyId? KeptSession { get; init; }
+
+    public bool Keeps(KeyId key, KeyRequest request) => key == KeptSession && request.Purpose == KeyPurpose.Session;
+
+    public bool HasEnded(KeyRequest request)
+    {
+        var oldestValid = request.Purpose is null ? Oldest : Current;
+        return (request.Generation ?? 0) < oldestValid;
+    }
+
+    public CredentialGenerations EndSignIns() => this with { Current = Current + 1, KeptSession = null };
+
+    public CredentialGenerations EndAll(KeyId? keptSession) =>
+        this with
+        {
+            Current = Current + 1,
+            Oldest = Current + 1,
+            KeptSession = keptSession,
+        };
+}

@@ -1,0 +1,146 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Callers;
+using NetworkBackend.Tests.Attention.SignInByMail;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Restores;
+using NetworkBackend.Tests.Storage;
+
+namespace NetworkBackend.Tests.Keys.Desk;
+
+[Collection("ageing sessions")]
+public class SigningOutEverywhere(AgeingSessions gateway)
+{
+    private const string OperatorsIdentity = "identity of operator";
+
+    private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
+
+    [Theory, InlineData("link"), InlineData("mail"), InlineData("passkey"), Trait("Size", "rest")]
+    public async Task only_her_own_browser_stays_and_is_asked_about_the_next_sign_in(string session)
+    {
+        using var kari = await CredentialTable.Make(() => gateway);
+        var browser = kari.Browser(session);
+
+        await kari.SignOutEverywhere(browser);
+
+        browser.Shows("Hvordan vil du logge inn neste gang");
+        Assert.NotNull(browser.Page.QuerySelector("main a[href$=programmer]"));
+        Assert.Equal([$"session of {session}", OperatorsIdentity], await kari.Working());
+        await kari.Staff.SetAddress(kari.Staff.Inbox, browser);
+        Assert.True(await kari.Staff.Opens(await kari.Staff.Link()));
+    }
+
+    [Fact]
+    public async Task a_leader_ends_everything_and_makes_a_link_that_outlasts_a_repeated_request()
+    {
+        using var kari = await CredentialTable.Make(() => gateway);
+        using var secondJob = await StaffMember.SignedIn(gateway, person: kari.Staff.Person);
+        using var leader = await Visitor.For(gateway, kari.Staff.Centre, "leader");
+        await leader.Open($"{kari.Staff.Home}/kolleger/{kari.Staff.Person}/logg-ut-overalt");
+        var question = leader.Page;
+
+        await leader.Press("Logg ut overalt");
+        await leader.Press("Ny lenke");
+        var link = leader.Page.QuerySelector("input[readonly]")!.GetAttribute("value")!;
+        leader.Page = question;
+        await leader.Press("Logg ut overalt");
+
+        Assert.Equal([OperatorsIdentity], await kari.Working());
+        Assert.True(await kari.Staff.Opens(link));
+        Assert.True(await secondJob.IsSignedIn(secondJob.Phone));
+        var keys = await Grains.KeyQueries.List(
+            TestCaller.Leader(new(kari.Staff.Centre)),
+            after: null,
+            limit: 100,
+            default
+        );
+        Assert.DoesNotContain(keys.Value, it => it is { Request: { Person: not null, Purpose: null }, Revoked: null });
+    }
+
+    [Fact, Trait("Size", "rest")]
+    public async Task the_first_transaction_ends_everything_and_requests_under_way_gain_nothing()
+    {
+        using var kari = await CredentialTable.Make(() => gateway);
+        var owner = await kari.CallerOf("link");
+        var late = await kari.CallerOf("mail");
+        var person = Grains.Person(new(kari.Staff.Person));
+        var passkey = Grains.ApiKey(new($"key-{kari.Staff.Person[4..]}"));
+
+        Assert.Null(await person.EndCredentials(By(owner), new(kari.Staff.Centre), default));
+
+        Assert.NotNull(await person.EndCredentials(By(late), new(kari.Staff.Centre), default));
+        await passkey.AddPasskey(By(late), "Telefon", "public key", default);
+        Assert.False((await passkey.Passkey(default)).Succeeded);
+        Assert.Equal(["session of link", OperatorsIdentity], await kari.Working());
+
+        Command By(Caller caller) => new(caller, gateway.Name("command"), Fingerprint: "");
+    }
+
+    [Fact]
+    public async Task an_editor_another_centres_leader_and_an_old_session_end_nothing()
+    {
+        using var kari = await StaffMember.WithAddress(gateway, role: "reader");
+        using var editor = await Visitor.For(gateway, kari.Centre);
+        using var outsider = await Visitor.For(gateway, await gateway.Centre(), "leader");
+        await kari.Phone.Follow("Meg");
+        await kari.Phone.Follow("Logg ut overalt");
+
+        foreach (var other in new[] { editor, outsider })
+        {
+            other.Page = kari.Phone.Page;
+            await other.Press("Logg ut overalt");
+        }
+
+        gateway.Clock.Now += TimeSpan.FromHours(13);
+        await kari.Phone.Press("Logg ut overalt");
+
+        Assert.True(await kari.Opens(await kari.Link()));
+    }
+
+    [Fact, Trait("Size", "rest")]
+    public async Task every_credential_works_when_it_is_made_afterwards()
+    {
+        using var earlier = await StaffMember.SignedIn(gateway);
+        await earlier.Phone.Follow("Meg");
+        await earlier.Phone.Follow("Logg ut overalt");
+        await earlier.Phone.Press("Logg ut overalt");
+
+        using var kari = await CredentialTable.Make(() => gateway, earlier);
+
+        Assert.Equal(kari.Names, await kari.Working());
+    }
+
+    [Fact, Trait("Size", "rest")]
+    public async Task a_returned_role_brings_back_no_session_passkey_or_link()
+    {
+        using var kari = await CredentialTable.Make(() => gateway);
+
+        await kari.EndAndReturnRole();
+
+        Assert.Equal(kari.Names.Where(ReturnsWithRole), await kari.Working());
+        using var returned = await StaffMember.SignedIn(gateway, kari.Staff.Centre, person: kari.Staff.Person);
+        Assert.True(await returned.IsSignedIn(returned.Phone));
+    }
+
+    [Theory, OnDatabases, Trait("Size", "rest")]
+    public async Task a_restore_brings_back_no_ended_credential(DatabaseKind kind)
+    {
+        await using var server = await RestartedServer.Start(kind);
+        using var byHerself = await CredentialTable.Make(() => server.Gateway);
+        using var byLeader = await CredentialTable.Make(() => server.Gateway);
+        using var returned = await CredentialTable.Make(() => server.Gateway);
+        await server.BackUp();
+        await byHerself.SignOutEverywhere(byHerself.Browser("mail"));
+        using var leader = await Visitor.For(server.Gateway, byLeader.Staff.Centre, "leader");
+        await byLeader.SignOutEverywhere(leader);
+        await returned.EndAndReturnRole();
+
+        await server.Restore();
+
+        Assert.Equal(["session of mail", OperatorsIdentity], await byHerself.Working());
+        Assert.Equal([OperatorsIdentity], await byLeader.Working());
+        Assert.Equal(returned.Names.Where(ReturnsWithRole), await returned.Working());
+    }
+
+    private static bool ReturnsWithRole(string credential) =>
+        credential.Split(' ')[0] is "key" or "key's" or "door" or "identity";
+}
