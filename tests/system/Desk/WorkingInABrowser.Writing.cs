@@ -101,7 +101,7 @@ public partial class WorkingInABrowser
         await using var firefox = await Firefox.Start();
         await firefox.Open($"{site.Address}/logg-inn?kode={await Visitor.Link(site, "sagatun", "editor")}");
         await firefox.Run(
-            "[...document.querySelectorAll('button')].find((it) => it.textContent.trim() === 'Logg inn').click()"
+            "[...document.querySelectorAll('button')].find((it) => it.textContent.includes('Logg inn som')).click()"
         );
         await firefox.Until("location.pathname.startsWith('/desk/')");
         await firefox.Open($"{site.Address}/desk/sagatun/saker/ny");
