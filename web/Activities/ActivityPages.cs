@@ -7,6 +7,7 @@ using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
+using NetworkBackend.Proceedings;
 using NetworkBackend.Selections;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.OpenDoors;
@@ -44,7 +45,11 @@ public sealed record ShownActivity(
     ImmutableArray<Door> Doors,
     ShownPicture? Picture,
     OfferingView? Offering
-);
+)
+{
+    /// <summary>Its minutes, once the report is published.</summary>
+    public PartView? Minutes { get; init; }
+}
 
 /// <summary>Renders the pages of activities.</summary>
 internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
@@ -82,7 +87,7 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
                         most,
                         cancellation
                     ),
-                it => new(at.Links.Of(it.Id, it.Profile.Title), it.Changed)
+                it => it.State == ActivityState.Reported ? null : new(at.Links.Of(it.Id, it.Profile.Title), it.Changed)
             )
             .Prepend(new(at.Links.Activities));
 
@@ -158,6 +163,12 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
             : null;
         var doors = await grains.DoorQueries.Some(next.Centres, at.Now, cancellation);
         ShownActivity shown = new(next, days.Value, doors, pictures.FirstOrDefault(), offering);
+        if (activity.State == ActivityState.Reported)
+        {
+            var minutes = await grains.Proceedings(id).Get(Caller.Public, PartId.Minutes, version: null, cancellation);
+            shown = shown with { Minutes = minutes.Value };
+        }
+
         var rendered = await renderer.Render<ActivityPage>(at, shown);
         var page = rendered.RightUntilChange(doors.AsSpan());
 

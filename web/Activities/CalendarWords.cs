@@ -25,6 +25,13 @@ internal static class CalendarWords
             "Der står det berre «Avtale» og staden, så andre kan sjå kalenderen din.",
             "It shows only ‘Appointment’ and the place, in case others see your calendar."];
         public string AnyQuestions => words["Lurer du på noe? Ring.", "Lurer du på noko? Ring.", "Any questions? Ring us."];
+        public string ThisIsOver => words["Dette er over", "Dette er over", "This is over"];
+        public string HowItWent => words["Slik gikk det", "Slik gjekk det", "How it went"];
+        public string PeopleCounted(int people) => words[
+            $"Vi talte {people} deltakere.", $"Vi talde {people} deltakarar.", $"We counted {people} participants."];
+        public string FromTheInvitation => words["Fra invitasjonen", "Frå invitasjonen", "From the invitation"];
+        public string WereYouSignedUp => words["Var du påmeldt?", "Var du påmeld?", "Did you sign up?"];
+        public string AboutTheActivity => words["Mer om aktiviteten", "Meir om aktiviteten", "More about the activity"];
         public string TheReport => words["Last ned rapporten", "Last ned rapporten", "Download the report"];
         public string Activities => words["Aktiviteter", "Aktivitetar", "Activities"];
         public string NextActivities => words["Dette skjer", "Dette skjer", "Coming up"];

@@ -9,9 +9,9 @@ internal static class FrontWords
     {
         public string SomewhereToGo => words["Et sted å gå.", "Ein stad å gå.", "A place to go."];
         public string FrontLead => words[
-            "Når livet er vanskelig. Drevet av folk som har vært der selv. Gratis, og uten henvisning.",
-            "Når livet er vanskeleg. Driven av folk som har vore der sjølve. Gratis, og utan tilvising.",
-            "When life is hard. Run by people who have been there. Free, with no referral."];
+            "For deg som strever med psykisk helse eller rus. Drevet av folk som har vært der selv. Gratis, og uten henvisning.",
+            "For deg som strevar med psykisk helse eller rus. Driven av folk som har vore der sjølve. Gratis, og utan tilvising.",
+            "For anyone struggling with mental health or substance use. Run by people who have been there. Free, with no referral."];
         public string Everything => words["Alt som skjer", "Alt som skjer", "Everything that’s on"];
         public string FromTheCentres => words["Nytt fra sentrene", "Nytt frå sentera", "News from the centres"];
         public string WeAnswerTogether => words[

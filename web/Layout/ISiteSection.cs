@@ -32,10 +32,10 @@ internal sealed record SitemapEntry(string Address, DateTimeOffset? Changed = nu
 
     /// <summary>Entries for everything that a query returns in several parts.</summary>
     /// <param name="read">Returns at most so many after the last one.</param>
-    /// <param name="entryOf">The entry of one.</param>
+    /// <param name="entryOf">The entry of one; null to leave it out.</param>
     public static async IAsyncEnumerable<SitemapEntry> All<T>(
         Func<T?, int, Task<ImmutableArray<T>>> read,
-        Func<T, SitemapEntry> entryOf
+        Func<T, SitemapEntry?> entryOf
     )
         where T : class
     {
@@ -43,9 +43,9 @@ internal sealed record SitemapEntry(string Address, DateTimeOffset? Changed = nu
         while (true)
         {
             var found = await read(last, Batch);
-            foreach (var item in found)
+            foreach (var entry in found.Select(entryOf).OfType<SitemapEntry>())
             {
-                yield return entryOf(item);
+                yield return entry;
             }
 
             if (found.Length < Batch)

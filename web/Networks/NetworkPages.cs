@@ -14,17 +14,18 @@ namespace NetworkBackend.Web.Networks;
 /// <param name="Members">Its members, coordinators first. After its last day, all that ever took part.</param>
 /// <param name="Items">Its newest items.</param>
 /// <param name="Responses">Its joint responses, newest first.</param>
-/// <param name="Report">What it has made; null while it is open.</param>
+/// <param name="Recorded">The others that take part, according to a coordinator.</param>
+/// <param name="Past">Its newest activities that are over. After its last day, all of them.</param>
+/// <param name="Report">Its figures; null while it is open.</param>
 public sealed record ShownNetwork(
     NetworkView Network,
     ImmutableArray<Participant> Members,
     SharedItems Items,
     ImmutableArray<SubmittedResponse> Responses,
-    ShownReport? Report
+    ImmutableArray<Participant> Recorded,
+    ImmutableArray<ActivityView> Past,
+    NetworkFigures? Report
 );
-
-/// <summary>The number of a closed network's public updates, and its activities that were not called off.</summary>
-public sealed record ShownReport(long Updates, ImmutableArray<ActivityView> Activities);
 
 /// <summary>The model of a member organisation's page, with its active memberships.</summary>
 public sealed record ShownMember(MemberView Member, ImmutableArray<MembershipView> Memberships, SharedItems Items);
@@ -32,6 +33,11 @@ public sealed record ShownMember(MemberView Member, ImmutableArray<MembershipVie
 /// <summary>Renders the pages of networks.</summary>
 internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
 {
+    private const int PastShown = 6;
+
+    /// <summary>More than are shown, because courses that have begun are not over.</summary>
+    private const int BegunRead = 50;
+
     public static SiteMenuEntry Menu { get; } = new(5, it => it.Networks, it => it.Networks);
 
     public ImmutableArray<string> Roots => ["nettverk", "organisasjoner"];
@@ -90,14 +96,21 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
                     cancellation
                 )
         );
-        var report = isClosed ? await Report(id, cancellation) : null;
+        var recorded = await grains.NetworkQueries.RecordedParticipants(id, cancellation);
+        var others = recorded
+            .Where(it => isClosed || IsOpen(it))
+            .ExceptBy(members.Select(it => it.Organisation), it => it.Organisation)
+            .OrderBy(it => it.Name, NorwegianOrder.Names);
+        var past = await Past(network.Value, at.Now, cancellation);
+        var report = isClosed ? await grains.NetworkQueries.Figures(id, cancellation) : null;
         return await renderer.Render<NetworkPage>(
             at,
-            new ShownNetwork(network.Value, [.. members], items, responses, report)
+            new ShownNetwork(network.Value, [.. members], items, responses, [.. others], past, report)
         );
 
-        bool TakesPart(Participant member) =>
-            member.Periods[^1].Until is null && at.ClosedCentres.All(it => it.Id != member.Organisation);
+        bool TakesPart(Participant member) => member.Periods[^1].Until is null && IsOpen(member);
+
+        bool IsOpen(Participant member) => at.ClosedCentres.All(it => it.Id != member.Organisation);
     }
 
     /// <summary>All listed activities of a network, latest first.</summary>
@@ -120,14 +133,21 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
         );
     }
 
-    private async Task<ShownReport> Report(NetworkId id, CancellationToken cancellation)
+    private async Task<ImmutableArray<ActivityView>> Past(
+        NetworkView network,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
-        var figures = await grains.NetworkQueries.Figures(id, cancellation);
-        var activities = await ActivitiesOf(grains, id, cancellation);
-        return new(
-            figures.Updates,
-            activities.RemoveAll(it => it.State is ActivityState.Cancelled or ActivityState.Postponed)
-        );
+        if (network.IsClosed)
+        {
+            var all = await ActivitiesOf(grains, network.Id, cancellation);
+            return [.. all.Where(it => it.IsOver(now))];
+        }
+
+        ActivityFilter filter = new(Centre: null, network.Id, Kind: null, State: null, From: null, To: now);
+        var begun = await grains.ActivityQueries.List(Caller.Public, filter, before: null, BegunRead, cancellation);
+        return [.. begun.Where(it => it.IsOver(now)).Take(PastShown)];
     }
 
     private async Task<Outcome<SitePage>> Member(SiteContext at, OrganisationId id, CancellationToken cancellation)

@@ -17,6 +17,13 @@ internal static class NetworkWords
             "Nettverket er avsluttet.", "Nettverket er avslutta.", "The network has ended."];
         public string ShowAllOf(int count) => words[$"Vis alle {count}", $"Vis alle {count}", $"Show all {count}"];
         public string FormerMembers => words["Hvem var med", "Kven var med", "Who took part"];
+        public string AccordingToCoordinator => words[
+            "Med ifølge koordinatoren", "Med ifølgje koordinatoren", "Taking part according to the coordinator"];
+        public string OfWhichRecorded(int all, int recorded) => words[
+            $"{all}, av dem {recorded} ifølge koordinatoren",
+            $"{all}, av dei {recorded} ifølgje koordinatoren",
+            $"{all}, of which {recorded} according to the coordinator"];
+        public string PastActivities => words["Tidligere aktiviteter", "Tidlegare aktivitetar", "Past activities"];
         public string NetworkReport => words["Sluttrapport", "Sluttrapport", "Final report"];
         public string Organisations => words["Organisasjoner", "Organisasjonar", "Organisations"];
         public string NewsAndMaterials => words["Saker og ressurser", "Saker og ressursar", "Updates and materials"];

@@ -61,11 +61,6 @@ internal static class OfferingWords
         public string EasyToUse => words["Lett å komme til", "Lett å kome til", "Accessibility"];
         public string ForWhom => words["Hvem er det for?", "Kven er det for?", "Who is it for?"];
         public string ForEverybody => words["For alle", "For alle", "For everyone"];
-        public string HowManyCome => words["Hvor mange kommer?", "Kor mange kjem?", "How many come?"];
-        public string CameThen(int year, int people) => words[
-            string.Create(CultureInfo.InvariantCulture, $"Folk kom hit {people} ganger i {year}."),
-            string.Create(CultureInfo.InvariantCulture, $"Folk kom hit {people} gonger i {year}."),
-            string.Create(CultureInfo.InvariantCulture, $"People came here {people:N0} times in {year}.")];
         public string Price => words["Pris", "Pris", "Price"];
         public string IsFree => words["Gratis", "Gratis", "Free"];
         public string SpokenThere => words["Språk", "Språk", "Languages"];

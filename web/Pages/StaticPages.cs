@@ -72,10 +72,13 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
         SitemapEntry
             .All<PageView>(
                 (last, most) => grains.PageQueries.List(last?.Id.Value, most, cancellation),
-                it => new(it.Id.Path, it.Changed)
+                it => IsOfClosedCentre(at, it.Centre) ? null : new(it.Id.Path, it.Changed)
             )
             .Concat(PageId.Fixed.Select(it => new SitemapEntry(it.Path)).ToAsyncEnumerable())
             .DistinctBy(it => it.Address);
+
+    internal static bool IsOfClosedCentre(SiteContext at, OrganisationId? owner) =>
+        at.ClosedCentres.Any(it => it.Id == owner);
 
     /// <summary>Returns the default text of a fixed page; null for others.</summary>
     internal static (string Title, string Text)? FixedText(PageId id, SiteWords words) =>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
@@ -48,7 +49,7 @@ public sealed record ListChoice(string Name, string Address, bool IsHere);
 /// <param name="Body">The text, as sanitised HTML.</param>
 /// <param name="Via">The website where it was first published; null if it has no URL.</param>
 /// <param name="Announced">The activity or consultation that it announces, if any.</param>
-/// <param name="Doors">Doors that a reader can go to: of the centres behind it first, as far as they are open.</param>
+/// <param name="Doors">Doors that a reader can go to: its centre's first, if open. None for a joint update, which names its centres once.</param>
 public sealed record ShownUpdate(
     SyndicatedEntry Entry,
     SyndicatedText Text,
@@ -63,6 +64,9 @@ public sealed record ShownUpdate(
 
     /// <summary>The recommendations of a report; null if it has none.</summary>
     public RecommendationsView? Recommendations { get; init; }
+
+    /// <summary>The listed activity from whose minutes it was made.</summary>
+    public ActivityId? MadeFrom { get; init; }
 
     /// <summary>The networks that it belongs to.</summary>
     public ImmutableArray<NetworkId> Networks { get; init; } = [];
@@ -178,12 +182,9 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
             && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps)
                 ? uri.IdnHost
                 : null;
-        var doors = await grains.DoorQueries.ToVisit(
-            [.. entry.Centres.Select(it => it.Id)],
-            DoorsShown,
-            at.Now,
-            cancellation
-        );
+        var doors = entry.Centres is [var only]
+            ? await grains.DoorQueries.ToVisit([only.Id], DoorsShown, at.Now, cancellation)
+            : [];
         var announced = entry.Announces;
         if (announced is { Kind: JointTextKind.OpEd, Consultation: { } opEd })
         {
@@ -199,6 +200,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
             new ShownUpdate(entry, text, HtmlSanitizer.OfMarkdown(text.Body), via, announced, doors)
             {
                 Networks = update.Networks,
+                MadeFrom = update.MadeFrom,
                 OlderFiles = entry.Files.IsEmpty
                     ? []
                     : await grains.FileQueries.Older([.. entry.Files.Select(it => it.Address)], cancellation),

@@ -23,6 +23,7 @@ internal sealed record AttendanceResponse(ImmutableArray<AttendanceRecord> Items
 /// <param name="TakenDigital">The number of people registered to attend online.</param>
 /// <param name="AttendedPhysical">The number of people who attended in person: by head count or recorded attendance.</param>
 /// <param name="AttendedDigital">The number of people who attended online.</param>
+/// <param name="Counted">The number of activities at which somebody was counted or checked in. Attendance covers only these.</param>
 internal sealed record AttendanceRecord(
     OrganisationId Centre,
     string Name,
@@ -33,7 +34,8 @@ internal sealed record AttendanceRecord(
     long TakenPhysical,
     long TakenDigital,
     long AttendedPhysical,
-    long AttendedDigital
+    long AttendedDigital,
+    long Counted
 )
 {
     public static AttendanceRecord From(AttendanceCount count) =>
@@ -47,6 +49,7 @@ internal sealed record AttendanceRecord(
             TakenPhysical: count.Taken.Physical,
             TakenDigital: count.Taken.Digital,
             AttendedPhysical: count.Attended.Physical,
-            AttendedDigital: count.Attended.Digital
+            AttendedDigital: count.Attended.Digital,
+            Counted: count.Counted
         );
 }

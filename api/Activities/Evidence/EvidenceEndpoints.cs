@@ -28,6 +28,7 @@ internal sealed class EvidenceEndpoints : IEndpoints
         "takenDigital",
         "attendedPhysical",
         "attendedDigital",
+        "counted",
     ];
 
     /// <summary>The column names in Norwegian.</summary>
@@ -43,6 +44,7 @@ internal sealed class EvidenceEndpoints : IEndpoints
         "Påmeldt digitalt",
         "Møtt fysisk",
         "Møtt digitalt",
+        "Aktiviteter med telling",
     ];
 
     // csharpier-ignore
@@ -121,5 +123,6 @@ internal sealed class EvidenceEndpoints : IEndpoints
             record.TakenDigital,
             record.AttendedPhysical,
             record.AttendedDigital,
+            record.Counted,
         ];
 }

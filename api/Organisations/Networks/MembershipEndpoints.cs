@@ -24,6 +24,7 @@ internal static class MembershipEndpoints
         networks.MapPost("/{id}/invitations", Invite).Is(NetworkOperations.InviteMember);
         networks.MapPost("/{id}/applications", Apply).Is(NetworkOperations.ApplyForMembership);
         networks.MapPost("/{id}/members/{member}/accept", Accept).Is(NetworkOperations.AcceptMembership);
+        networks.MapPost("/{id}/members/{member}/record-yes", RecordYes).Is(NetworkOperations.RecordYes);
         networks.MapPost("/{id}/members/{member}/leave", Leave).Is(NetworkOperations.LeaveNetwork);
     }
 
@@ -98,6 +99,19 @@ internal static class MembershipEndpoints
     )
     {
         var outcome = await grains.Membership(id, member).Accept(write.Command, write.Body.Since, cancellation);
+        return outcome.ToResult(MembershipResponse.From);
+    }
+
+    private static async Task<ApiResult<MembershipResponse>> RecordYes(
+        NetworkId id,
+        OrganisationId member,
+        Write<RecordYesRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
+    {
+        RecordedYes yes = new(write.Body.TakesPart);
+        var outcome = await grains.Membership(id, member).RecordYes(write.Command, yes, cancellation);
         return outcome.ToResult(MembershipResponse.From);
     }
 

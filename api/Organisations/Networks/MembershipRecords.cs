@@ -32,6 +32,13 @@ internal sealed record AcceptRequest : IOptionalBody
     public DateOnly? Since { get; init; }
 }
 
+/// <summary>What a coordinator says for an organisation that cannot answer its invitation.</summary>
+internal sealed record RecordYesRequest
+{
+    /// <summary>True to record its yes, false to take that back.</summary>
+    public required bool TakesPart { get; init; }
+}
+
 /// <summary>An organisation's membership in a network.</summary>
 internal sealed record MembershipResponse(
     NetworkId Network,
@@ -45,9 +52,14 @@ internal sealed record MembershipResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
+    /// <summary>True if it is invited, and takes part according to a coordinator. Omitted otherwise.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? RecordedYes { get; init; }
+
     public static MembershipResponse From(MembershipView view) =>
         new(view.Network, view.Member, EnumNames.Read<MembershipRole>(view.Role), view.Since, view.Until, view.State)
         {
+            RecordedYes = view.HasRecordedYes ? true : null,
             Tag = EntityTag.Of(view.Version),
         };
 }

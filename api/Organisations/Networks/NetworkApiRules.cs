@@ -52,6 +52,16 @@ internal static class NetworkApiRules
             """
         );
 
+    public static ApiRule Recording =>
+        new(
+            [NetworkOperations.RecordYes, NetworkOperations.LeaveNetwork],
+            """
+            A coordinator can record the yes of an invited organisation that has no editor or leader. The organisation
+            stays `invited` and gets no rights, but the network's public page and report name it. Its leader or an operator
+            says no with `…/leave`, also after the network's last day. No yes can be recorded after that.
+            """
+        );
+
     public static ApiRule Starting =>
         new(
             [NetworkOperations.PutNetwork, NetworkOperations.PatchNetwork],
@@ -95,7 +105,8 @@ internal static class NetworkApiRules
             [NetworkOperations.PutNetwork, NetworkOperations.PatchNetwork],
             """
             After a network's last day, attempts to join, leave, synchronise members or add updates return
-            `409 network.closed`. Coordinators can still add updates. Centres can still correct and withdraw their updates.
+            `409 network.closed`. Coordinators can still add updates and activities. Centres can still correct and
+            withdraw their updates.
             Operators can still record past memberships, and reopen the network by setting a later last day.
             """
         );

@@ -28,6 +28,8 @@ internal static class NetworkOperations
         "applyForMembership", "Applies for membership of a network.", "memberships.write", 201).For(leadersOfMember);
     public static Operation AcceptMembership { get; } = Operation.Write(
         "acceptMembership", "Accepts an invitation or an application.", "memberships.write").For(leadersOfCoordinator);
+    public static Operation RecordYes { get; } = Operation.Write(
+        "recordYes", "Records the yes of an invited organisation without staff, or takes it back.", "memberships.write").For(leadersOfCoordinator);
     public static Operation SyncMemberships { get; } = Operation.Write(
         "syncMemberships",
         "Updates a network's memberships from a list. "

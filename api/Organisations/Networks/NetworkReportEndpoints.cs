@@ -26,9 +26,11 @@ internal static class NetworkReportEndpoints
 
         var figures = await grains.NetworkQueries.Figures(id, cancellation);
         var participants = await grains.NetworkQueries.Participants(id, page.After, page.Fetch, cancellation);
+        var recorded = await grains.NetworkQueries.RecordedParticipants(id, cancellation);
         return NetworkReportResponse.Of(
             network.Value!,
             figures,
+            recorded,
             page.Of(participants, it => it.Organisation.Value, ParticipantResponse.From)
         );
     }

@@ -36,6 +36,16 @@ internal sealed record ParticipantResponse(
         );
 }
 
+/// <summary>An invited organisation whose yes a coordinator has recorded.</summary>
+/// <param name="Organisation">The organisation's id.</param>
+/// <param name="Name">The current name.</param>
+/// <param name="Kind">The current kind.</param>
+internal sealed record RecordedParticipantResponse(OrganisationId Organisation, string Name, MemberKind Kind)
+{
+    public static RecordedParticipantResponse From(Participant participant) =>
+        new(participant.Organisation, participant.Name, EnumNames.Read<MemberKind>(participant.Kind));
+}
+
 /// <summary>The number of participants of one kind.</summary>
 internal sealed record KindCount(MemberKind Kind, long Count);
 
@@ -62,6 +72,7 @@ internal sealed record UpdateCounts(long Count, DateTimeOffset? First, DateTimeO
 /// <param name="ClosedAt">The end of the last day in Europe/Oslo; null while the network is active.</param>
 /// <param name="Participants">The number of participants.</param>
 /// <param name="Updates">The network's public updates.</param>
+/// <param name="AccordingToCoordinator">All organisations whose yes a coordinator has recorded. That does not make them participants.</param>
 /// <param name="Items">The participants, sorted by id.</param>
 /// <param name="Next">The path of the next page; null on the last.</param>
 internal sealed record NetworkReportResponse(
@@ -75,6 +86,7 @@ internal sealed record NetworkReportResponse(
     DateTimeOffset? ClosedAt,
     ParticipantCounts Participants,
     UpdateCounts Updates,
+    ImmutableArray<RecordedParticipantResponse> AccordingToCoordinator,
     ImmutableArray<ParticipantResponse> Items,
     string? Next
 ) : IPaged
@@ -82,6 +94,7 @@ internal sealed record NetworkReportResponse(
     public static NetworkReportResponse Of(
         NetworkView network,
         NetworkFigures figures,
+        ImmutableArray<Participant> recorded,
         ListResponse<ParticipantResponse> page
     )
     {
@@ -101,6 +114,7 @@ internal sealed record NetworkReportResponse(
                 [.. figures.Roles.Select(role => new RoleCount(EnumNames.Read<MembershipRole>(role.Key), role.Value))]
             ),
             Updates: new(figures.Updates, figures.FirstPublished, figures.LastPublished),
+            AccordingToCoordinator: [.. recorded.Select(RecordedParticipantResponse.From)],
             Items: page.Items,
             Next: page.Next
         );

@@ -156,6 +156,23 @@ public sealed partial record ActivityView(
     [Id(21)]
     public ImmutableArray<AffectedParticipant> Told { get; init; } = [];
 
+    /// <summary>The head count; null if nobody has counted, and in lists.</summary>
+    [Id(31)]
+    public HeadCount? Counted { get; init; }
+
+    /// <summary>The end of its period; null if it has exact times.</summary>
+    [Id(32)]
+    public DateTimeOffset? PeriodEnds { get; init; }
+
+    /// <summary>True if it is marked as held, or has ended without being cancelled or postponed.</summary>
+    public bool IsOver(DateTimeOffset now) =>
+        State switch
+        {
+            ActivityState.Held or ActivityState.Reported => true,
+            ActivityState.Confirmed or ActivityState.Open or ActivityState.Full => (Ends ?? PeriodEnds) <= now,
+            _ => false,
+        };
+
     /// <summary>The partners that the public reads of.</summary>
     public ImmutableArray<ActivityPartner> ShownPartners() =>
         Profile.Partners.RemoveAll(it => Declined.Contains(it.Id));
@@ -168,7 +185,11 @@ public sealed partial record ActivityView(
 /// <param name="Physical">On site; null if not counted.</param>
 /// <param name="Digital">Online; null if not counted.</param>
 [GenerateSerializer, Immutable, Alias("head-count")]
-public sealed partial record HeadCount(int? Physical, int? Digital);
+public sealed partial record HeadCount(int? Physical, int? Digital)
+{
+    /// <summary>The count of one attendance mode; null if not counted.</summary>
+    public int? Of(AttendanceMode mode) => mode == AttendanceMode.Physical ? Physical : Digital;
+}
 
 /// <summary>A proposed date of an activity.</summary>
 /// <param name="Starts">Start time.</param>

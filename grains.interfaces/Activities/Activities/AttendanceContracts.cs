@@ -28,7 +28,12 @@ public sealed partial record AttendanceCount(
     long Joint,
     PeopleByMode Taken,
     PeopleByMode Attended
-);
+)
+{
+    /// <summary>How many of the activities had somebody counted or checked in.</summary>
+    [Id(0)]
+    public long Counted { get; init; }
+}
 
 /// <summary>Numbers of participants.</summary>
 /// <param name="Physical">On site.</param>

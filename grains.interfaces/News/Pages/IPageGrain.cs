@@ -22,6 +22,13 @@ public interface IPageGrain : IGrainWithStringKey
     [Alias("revise")]
     Task<Outcome<PageView>> Revise(Command command, PageChange change, CancellationToken cancellation);
 
+    /// <summary>
+    /// Creates the page, or returns <c>page.id_taken</c>. Any centre's editors can create one for it, with an id that begins with
+    /// <see cref="PageId.PrefixOf"/>.
+    /// </summary>
+    [Alias("create")]
+    Task<Outcome<PageView>> Create(Command command, NewPage page, CancellationToken cancellation);
+
     /// <summary>Writes a page of a centre's earlier website; null for one of the whole network. For operators.</summary>
     [Alias("bring")]
     Task<Outcome<PageView>> Bring(

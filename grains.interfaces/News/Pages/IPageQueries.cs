@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Callers;
 using NetworkBackend.Members;
 
 namespace NetworkBackend.Pages;
@@ -21,4 +22,8 @@ public interface IPageQueries : IGrainWithStringKey
     /// <param name="isOnlyOfHost">False to find also what only another host had at this path.</param>
     [Alias("moved-to")]
     Task<string?> MovedTo(string address, string host, bool isOnlyOfHost, CancellationToken cancellation);
+
+    /// <summary>True if the caller may write the pages of the whole network, and those of every centre.</summary>
+    [Alias("may-edit-all")]
+    Task<bool> MayEditAll(Caller by, CancellationToken cancellation);
 }

@@ -18,6 +18,14 @@ public readonly partial record struct PageId(string Value)
 
     /// <summary>The page's path on the site.</summary>
     public string Path => Fixed.Contains(this) ? $"/{Value}" : $"/sider/{Value}";
+
+    /// <summary>How the ids of a centre's pages begin. A very long id is cut, to leave room for the page's name.</summary>
+    public static string PrefixOf(OrganisationId centre)
+    {
+        const int Longest = 50;
+        var beginning = centre.Value[..Math.Min(centre.Value.Length, Longest)];
+        return $"{beginning.TrimEnd('-')}-";
+    }
 }
 
 /// <summary>A static page of the site: about, contact, privacy, accessibility or a custom one.</summary>
@@ -55,6 +63,12 @@ public sealed partial record PageChange(
     ImmutableArray<FileId>? Files = null,
     bool ErasesEarlier = false
 );
+
+/// <summary>A page that does not exist yet.</summary>
+/// <param name="Centre">The centre that it belongs to; null for the whole network.</param>
+/// <param name="Content">Its texts and files.</param>
+[GenerateSerializer, Immutable, Alias("new-page")]
+public sealed partial record NewPage(OrganisationId? Centre, PageChange Content);
 
 /// <summary>A static page in a list.</summary>
 /// <param name="Texts">Title and summary in each language.</param>

@@ -39,4 +39,8 @@ public interface IMembershipGrain : IGrainWithStringKey
     /// <summary>Gives a member another role, unless the network would have no coordinator left.</summary>
     [Alias("change-role")]
     Task<Outcome<MembershipView>> ChangeRole(Command command, string role, CancellationToken cancellation);
+
+    /// <summary>Records the yes of an invited organisation without staff, or takes it back. For leaders of coordinators. Idempotent.</summary>
+    [Alias("record-yes")]
+    Task<Outcome<MembershipView>> RecordYes(Command command, RecordedYes yes, CancellationToken cancellation);
 }

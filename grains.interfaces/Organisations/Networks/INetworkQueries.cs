@@ -83,7 +83,15 @@ public interface INetworkQueries : IGrainWithStringKey
     [Alias("open-to")]
     Task<ImmutableArray<NetworkId>> OpenTo(OrganisationId organisation, CancellationToken cancellation);
 
-    /// <summary>The same for an update, which a coordinator may also post after the last day.</summary>
+    /// <summary>The same for an update or an activity, which a coordinator may also post after the last day.</summary>
     [Alias("open-to-news")]
     Task<ImmutableArray<NetworkId>> OpenToNews(OrganisationId organisation, CancellationToken cancellation);
+
+    /// <summary>Returns the invited organisations whose yes a coordinator has recorded, by id. They have no periods.</summary>
+    [Alias("recorded-participants")]
+    Task<ImmutableArray<Participant>> RecordedParticipants(NetworkId network, CancellationToken cancellation);
+
+    /// <summary>Returns the invited organisations whose yes a coordinator can record, by id.</summary>
+    [Alias("recordable")]
+    Task<ImmutableArray<OrganisationId>> Recordable(NetworkId network, CancellationToken cancellation);
 }

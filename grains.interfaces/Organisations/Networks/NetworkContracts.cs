@@ -116,12 +116,21 @@ public sealed partial record MembershipView(
             "membership.role_changed"
         );
 
+    /// <summary>True if it is invited, and takes part according to a coordinator.</summary>
+    [Id(0)]
+    public bool HasRecordedYes { get; init; }
+
     /// <summary>The role of those who run a network.</summary>
     public const string Coordinator = "coordinator";
 
     /// <summary>All roles.</summary>
     public static ImmutableArray<string> Roles { get; } = [Coordinator, "member", "observer", "supporter"];
 }
+
+/// <summary>What a coordinator says for an organisation that cannot answer its invitation.</summary>
+/// <param name="TakesPart">True to record its yes, false to take that back.</param>
+[GenerateSerializer, Immutable, Alias("recorded-yes")]
+public sealed partial record RecordedYes(bool TakesPart);
 
 /// <summary>The relation of an organisation to a network.</summary>
 /// <param name="Id">The network.</param>

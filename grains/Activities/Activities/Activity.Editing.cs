@@ -105,6 +105,11 @@ internal sealed partial record Activity
             return invalid;
         }
 
+        if (change is { Time: null, Programme: not null })
+        {
+            facts = facts with { Times = Schedule.TimesWith(facts.Programme, now) };
+        }
+
         // Only an edit can enter a period again.
         var entersPeriod = Times.Starts is null && change.Time is not null;
         return OnlyTextsOnceHeld(Changes(facts, seats, rules, invited, now))

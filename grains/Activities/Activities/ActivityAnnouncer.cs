@@ -117,7 +117,7 @@ internal sealed class ActivityAnnouncer(
         }
 
         var standings = await grains.NetworkQueries.Standings(labels.Networks, activity.Owner, CancellationToken.None);
-        var open = standings.Where(it => PostingRule.Of(it, isCentre: true, isNews: false) == Posting.Allowed);
+        var open = standings.Where(it => PostingRule.Of(it, isCentre: true, isNews: true) == Posting.Allowed);
         return labels with { Networks = [.. open.Select(it => it.Id)] };
     }
 

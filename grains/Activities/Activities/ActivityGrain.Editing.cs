@@ -122,7 +122,7 @@ internal sealed partial class ActivityGrain
         var owner = activity.Owner;
         var context = await ContextFor(profile, [.. activity.Organisers, owner], activity.Programme, cancellation);
         var members = await GrainFactory.MembersAmong([owner, .. activity.InviteMembers], cancellation);
-        var openNetworks = await GrainFactory.NetworkQueries.OpenTo(owner, cancellation);
+        var openNetworks = await GrainFactory.NetworkQueries.OpenToNews(owner, cancellation);
         context = context with
         {
             NotCentres = context.NotCentres.RemoveAll(it => it == owner && members.Contains(it)),

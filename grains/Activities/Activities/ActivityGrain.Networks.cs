@@ -52,13 +52,13 @@ internal sealed partial class ActivityGrain
         }
 
         var networks = GrainFactory.NetworkQueries;
-        var ofOwner = await networks.OpenTo(activity.Owner, cancellation);
+        var ofOwner = await networks.OpenToNews(activity.Owner, cancellation);
         if (activity.IsOfMember || by.Organisation is not { } centre || centre == activity.Owner)
         {
             return ofOwner;
         }
 
-        var others = (await networks.OpenTo(centre, cancellation)).RemoveRange(ofOwner);
+        var others = (await networks.OpenToNews(centre, cancellation)).RemoveRange(ofOwner);
         var standings = others.IsEmpty ? [] : await networks.Standings(others, centre, cancellation);
         return [.. ofOwner, .. standings.Where(it => it.Coordinates).Select(it => it.Id)];
     }

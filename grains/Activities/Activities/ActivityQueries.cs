@@ -72,6 +72,7 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
             SignUpUntil = facts.SignUpUntil,
             SignUpCloses = PlannedDays.SignUpCloses(facts),
             LastStart = PlannedDays.Starts(facts).LastOrDefault(),
+            PeriodEnds = PlannedDays.PeriodEnds(facts.Times),
             History = row.TextOrNull("history") is { } history ? JournalJson.Read<CourseHistory>(history) : null,
             Doubts = row.TextOrNull("doubts") is { } doubts
                 ? JournalJson.Read<ActivityDoubts>(doubts)

@@ -44,6 +44,8 @@ internal static class ActivityViews
             SignUpUntil = activity.Facts.SignUpUntil,
             SignUpCloses = PlannedDays.SignUpCloses(activity.Facts),
             LastStart = PlannedDays.Starts(activity.Facts).LastOrDefault(),
+            Counted = activity.Counted,
+            PeriodEnds = PlannedDays.PeriodEnds(activity.Times),
             History = activity.History,
             Doubts = activity.Doubts,
             Declined = activity.Mentions.Declined,

@@ -33,11 +33,12 @@ internal sealed class AttendanceQuery
 
         Statement = where.Of(
             $"""
-            SELECT e.centre AS centre, c.profile AS profile, e.year AS year, e.kind AS kind, e.activities AS activities, e.joint AS joint,
+            SELECT e.centre AS centre, c.profile AS profile, e.year AS year, e.kind AS kind, e.activities AS activities, e.joint AS joint, e.counted AS counted,
               e.taken_physical AS taken_physical, e.taken_digital AS taken_digital, e.attended_physical AS attended_physical, e.attended_digital AS attended_digital
             FROM (
               SELECT centre, year, kind, COUNT(*) AS activities, {Sum("joint")}, {Sum("taken_physical")},
-                {Sum("taken_digital")}, {Sum("attended_physical")}, {Sum("attended_digital")}
+                {Sum("taken_digital")}, {Sum("attended_physical")}, {Sum("attended_digital")},
+                COUNT(CASE WHEN attended_physical + attended_digital > 0 THEN 1 END) AS counted
               FROM attendance WHERE {where} GROUP BY centre, year, kind) e
             LEFT JOIN centre_row c ON c.id = e.centre
             ORDER BY e.centre, e.year, e.kind
@@ -59,7 +60,10 @@ internal sealed class AttendanceQuery
             row.Long("joint"),
             new(row.Long("taken_physical"), row.Long("taken_digital")),
             new(row.Long("attended_physical"), row.Long("attended_digital"))
-        );
+        )
+        {
+            Counted = row.Long("counted"),
+        };
 
     /// <summary>PostgreSQL returns the sum of bigint values as numeric, hence the cast.</summary>
     private static string Sum(string column) => $"CAST(SUM({column}) AS bigint) AS {column}";

@@ -92,6 +92,10 @@ internal static class PlannedDays
         return [first, .. all.Skip(1).Where(it => it <= facts.Times.Ends)];
     }
 
+    /// <summary>Null for exact times.</summary>
+    public static DateTimeOffset? PeriodEnds(PlannedTime times) =>
+        Period.TryParse(times.Period, out var period) ? period.Ends : null;
+
     /// <summary>At the first start, or with the day that staff have set, but never after the last start.</summary>
     public static DateTimeOffset? SignUpCloses(ActivityFacts facts)
     {

@@ -61,6 +61,8 @@ internal sealed record ProgrammeDay(DateTimeOffset Starts, DateTimeOffset Ends, 
         return (end == Ends ? this : MovedTo(sameHour)).Resized(starts, end);
     }
 
+    public ShownSession AsOneSession() => Sessions[0] with { Starts = Starts, Ends = Ends };
+
     private bool FillsDay(ShownSession session) => session.Starts == Starts && session.Ends == Ends;
 
     private ProgrammeDay MovedTo(DateTimeOffset starts) =>

@@ -26,6 +26,9 @@ internal sealed record Schedule(
     /// <summary>True if the days are known, and only the hours are missing. People want to keep them free.</summary>
     public bool HasDays => Period.TryParse(Times.Period, out var period) && period.IsOfDays;
 
+    /// <summary>True while a course gets a new programme. A single day that remains can then move like any other.</summary>
+    private bool IsReplanned { get; init; }
+
     private PlannedTime Times => Facts.Times;
 
     private ImmutableArray<DateOnly> Days => PlannedDays.Of(Times, Facts.Programme);
@@ -80,6 +83,12 @@ internal sealed record Schedule(
         // Of days that move, feeds have shown only the next. The first one has the activity's own id, which moves with it.
         var next = Meetings.Where(it => it.Ends > at).Take(1).Except(droppedFirstDay is null ? Meetings.Take(1) : []);
         var announced = days.Count < Meetings.Length ? Meetings : next;
+        if (programme.IsEmpty)
+        {
+            // A conference without a programme still has all the days between its start and its end.
+            announced = announced.Where(it => it.Ends <= times.Starts || it.Starts >= times.Ends);
+        }
+
         var dropped = announced
             .Select(it => new DroppedDate(it.Day, it.Starts, it.Ends))
             .Concat(History?.Dropped ?? []);
@@ -169,7 +178,13 @@ internal sealed record Schedule(
             return refusal ?? ActivityRefusals.WrongDays;
         }
 
-        var replanned = this with { Facts = Facts with { Times = TimesAround(sessions), Programme = sessions } };
+        if (sessions.IsEmpty)
+        {
+            return WithoutProgramme(change, needsComingDay, now);
+        }
+
+        var facts = Facts with { Times = TimesAround(sessions, now), Programme = sessions };
+        var replanned = this with { Facts = facts, IsReplanned = true };
         if (replanned.Times.Ends <= replanned.Times.Starts)
         {
             return ActivityRefusals.EndsBefore;
@@ -193,6 +208,23 @@ internal sealed record Schedule(
         bool IsSettled(DayMove move) => written.Count == 0 || move.Starts is null || IsWritten(move.Starts);
 
         bool IsWritten(Moment start) => Oslo.InstantOf(start).Instant is { } at && written.Contains(Oslo.DayOf(at));
+    }
+
+    /// <summary>
+    /// The times after an edit of the programme alone. They change only if they would still include a day that it cancels.
+    /// </summary>
+    public PlannedTime TimesWith(ImmutableArray<ShownSession> sessions, DateTimeOffset now)
+    {
+        if (!IsPublic || !LosesDays(sessions, now))
+        {
+            return Times;
+        }
+
+        var shortened = TimesAround(sessions, now);
+        var hasSameDays = PlannedDays
+            .Meetings(Times, sessions)
+            .SequenceEqual(PlannedDays.Meetings(shortened, sessions));
+        return hasSameDays ? Times : shortened;
     }
 
     /// <summary>
@@ -312,6 +344,21 @@ internal sealed record Schedule(
         return refusal is null ? facts with { Times = times } : refusal;
     }
 
+    /// <summary>Changes the days as if each were one session, because no session has to fit any longer.</summary>
+    private Outcome<ActivityFacts> WithoutProgramme(ShapeChange change, bool needsComingDay, DateTimeOffset now)
+    {
+        var wholeDays = ProgrammeDay.AllOf(Facts).Select(it => it.AsOneSession());
+        var simplified = this with { Facts = Facts with { Programme = [.. wholeDays] } };
+        var moved = simplified.Rescheduled(change, needsComingDay, now);
+        if (!moved.Succeeded)
+        {
+            return moved;
+        }
+
+        var days = PlannedDays.Meetings(moved.Value.Times, moved.Value.Programme);
+        return PlannedDays.HasBreaks(days) ? ActivityRefusals.WrongDays : moved.Value with { Programme = [] };
+    }
+
     /// <summary>Moves all that has not been held.</summary>
     private Outcome<ActivityFacts> WithNextStart(DateTimeOffset starts, DateTimeOffset now)
     {
@@ -338,6 +385,11 @@ internal sealed record Schedule(
     )
     {
         var before = ProgrammeDay.AllOf(Facts);
+        if (before.IsEmpty && IsReplanned)
+        {
+            before = [new(Meetings[0].Starts, Meetings[0].Ends, Facts.Programme)];
+        }
+
         var days = before.Where(day => !moves.Any(it => day.IsOn(it.Day))).ToList();
         if (before.IsEmpty || days.Count + moves.Length != before.Length)
         {
@@ -411,27 +463,37 @@ internal sealed record Schedule(
         return PlannedDays.Meetings(times, facts.Programme).SequenceEqual(days) ? facts with { Times = times } : facts;
     }
 
-    /// <summary>
-    /// The start and the end of a course with other sessions. They make room, and otherwise move only with a day that is
-    /// one session, or that a course with breaks loses.
-    /// </summary>
-    private PlannedTime TimesAround(ImmutableArray<ShownSession> sessions)
+    /// <summary>True if a new programme cancels days. An empty one, or one for something that is over, cancels none.</summary>
+    private bool LosesDays(ImmutableArray<ShownSession> sessions, DateTimeOffset now)
     {
-        if (sessions.IsEmpty)
+        if (sessions.IsEmpty || IsPast(now))
         {
-            return Times;
+            return false;
         }
 
+        var days = sessions.DistinctBy(it => PlannedDays.Of(it.Starts, sessions[0].Starts));
+        return days.Count() < Meetings.Length;
+    }
+
+    /// <summary>
+    /// The start and the end of a course with other sessions. They make room, and otherwise move only with a day that is
+    /// one session, or when the course loses days.
+    /// </summary>
+    private PlannedTime TimesAround(ImmutableArray<ShownSession> sessions, DateTimeOffset now)
+    {
         var days = ProgrammeDay.AllOf(Facts);
         var first = sessions[0].Starts;
         var last = sessions.Max(it => it.Ends);
         var hasBreaks = PlannedDays.HasBreaks(Meetings);
+        var losesDays = LosesDays(sessions, now);
         var movesStart =
             first < Times.Starts
+            || (losesDays && first > days[0].Sessions[0].Starts)
             || (hasBreaks && first > days[0].Ends)
             || (days[0].IsOneSession && first != days[0].Starts);
         var movesEnd =
             last > Times.Ends
+            || (losesDays && last < days[^1].Sessions.Max(it => it.Ends))
             || (hasBreaks && last < days[^1].Starts)
             || (days[^1].IsOneSession && last != days[^1].Ends);
         return new(movesStart ? first : Times.Starts, movesEnd ? last : Times.Ends, Period: null);

@@ -60,6 +60,11 @@ internal static class StepWording
                 "Avslutta medlemskap",
                 "Ended memberships"
             ],
+            "yes-taken-back" or "invitation-declined" => say[
+                "Inviterte som ikke er med i et nettverk",
+                "Inviterte som ikkje er med i eit nettverk",
+                "Invited organisations that do not take part in a network"
+            ],
             "role-lowered" => say["Endrede roller i nettverk", "Endra roller i nettverk", "Changed roles in networks"],
             "centres-only" => say[
                 "Nettverk der bare sentre publiserer",

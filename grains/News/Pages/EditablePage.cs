@@ -33,27 +33,20 @@ internal sealed record EditablePage
     /// <summary>True for editors of the centre that it belongs to.</summary>
     public bool IsCentreEditor(Caller by) => Centre is { } centre && by.MayEditFor(centre);
 
-    /// <summary>Creates the page, or replaces its content.</summary>
-    public Decision<PageEvent> Write(PageContext context, RequestedPage requested, DateTimeOffset now)
+    /// <summary>Creates the page, and never replaces one.</summary>
+    public Decision<PageEvent> Create(PageContext context, PageId id, RequestedPage requested, DateTimeOffset now)
     {
-        var refusal = CheckEditor(context)
-            ?? CheckLanguages(requested.Texts)
-            ?? CheckFiles(context)
-            ?? CheckLengths(requested.Texts, context);
-        if (refusal is not null)
+        if (!MayCreate(context, id, requested.Centre))
         {
-            return refusal;
+            return PageRefusals.NotAnEditor;
         }
 
-        var files = requested.Files ?? Files;
-        var keepsCentre = requested.Centre is null || requested.Centre == Centre;
-        if (keepsCentre && requested.Hashes.SequenceEqual(Texts) && files.SequenceEqual(Files))
-        {
-            return Decision.AlreadySo;
-        }
-
-        return new PageWritten(requested.Hashes, now, requested.Centre, files.IsEmpty ? null : files);
+        return Exists || PageId.Fixed.Contains(id) ? PageRefusals.IdTaken : SetContent(context, requested, now);
     }
+
+    /// <summary>Creates the page, or replaces its content.</summary>
+    public Decision<PageEvent> Write(PageContext context, RequestedPage requested, DateTimeOffset now) =>
+        CheckEditor(context) ?? SetContent(context, requested, now);
 
     public Decision<PageEvent> Remove(PageContext context) =>
         CheckAccess(context) is { } refusal ? refusal : new PageRemoved();
@@ -74,6 +67,35 @@ internal sealed record EditablePage
             PageRemoved => this with { Texts = [], Centre = null, Files = [] },
             _ => this,
         };
+
+    private Decision<PageEvent> SetContent(PageContext context, RequestedPage requested, DateTimeOffset now)
+    {
+        var refusal = CheckLanguages(requested.Texts) ?? CheckFiles(context) ?? CheckLengths(requested.Texts, context);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var files = requested.Files ?? Files;
+        var keepsCentre = requested.Centre is null || requested.Centre == Centre;
+        if (keepsCentre && requested.Hashes.SequenceEqual(Texts) && files.SequenceEqual(Files))
+        {
+            return Decision.AlreadySo;
+        }
+
+        return new PageWritten(requested.Hashes, now, requested.Centre, files.IsEmpty ? null : files);
+    }
+
+    private static bool MayCreate(PageContext context, PageId id, OrganisationId? owner)
+    {
+        if (owner is not { } centre)
+        {
+            return context.MayEditAllPages;
+        }
+
+        var hasPrefix = id.Value.StartsWith(PageId.PrefixOf(centre), StringComparison.Ordinal);
+        return hasPrefix && context.IsForOpenCentre && context.By.MayEditFor(centre);
+    }
 
     private Refusal? CheckEditor(PageContext context) =>
         context.MayEditAllPages || IsCentreEditor(context.By) ? null : PageRefusals.NotAnEditor;

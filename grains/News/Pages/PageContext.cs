@@ -19,6 +19,9 @@ internal sealed record PageContext(Caller By, bool MayEditAllPages)
 
     /// <summary>True if two requested files are versions of the same one.</summary>
     public bool HasFileTwice { get; init; }
+
+    /// <summary>True if a new page is for a centre that exists and has not closed down.</summary>
+    public bool IsForOpenCentre { get; init; }
 }
 
 /// <summary>The content that a command asks for.</summary>

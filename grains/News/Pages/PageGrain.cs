@@ -33,6 +33,31 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
     public Task<Outcome<PageView>> Revise(Command command, PageChange change, CancellationToken cancellation) =>
         Save(command, change, centre: null, cancellation);
 
+    public async Task<Outcome<PageView>> Create(Command command, NewPage page, CancellationToken cancellation)
+    {
+        await Journal.Settled(cancellation);
+        var texts = page.Content.Texts;
+        RequestedPage requested = new(texts, texts.Hashes(), page.Centre, ChangedFiles(page.Content));
+        var context = await ContextOf(command.By, requested, cancellation);
+        if (page.Centre is { } centre)
+        {
+            var found = await GrainFactory.Centre(centre).Get(cancellation);
+            context = context with { IsForOpenCentre = found.Value is { Closing: null } };
+        }
+
+        var extras = AppendExtras.None with
+        {
+            Texts = [.. texts.Select(it => WrittenText.Searched(it.Title, it.Body))],
+        };
+        var outcome = await Record(
+            command,
+            it => it.Create(context, Id, requested, clock.GetUtcNow()),
+            extras,
+            cancellation
+        );
+        return await outcome.Then(it => lookup.View(Id, it, texts, cancellation));
+    }
+
     public Task<Outcome<PageView>> Bring(
         Command command,
         OrganisationId? centre,

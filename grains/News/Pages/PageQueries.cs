@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
+using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
 using NetworkBackend.Files;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
@@ -91,4 +93,7 @@ internal sealed class PageQueries(IReadModel readModel) : Grain, IPageQueries
         );
         return OldAddresses.Choose(address, host, isOnlyOfHost, redirects);
     }
+
+    public Task<bool> MayEditAll(Caller by, CancellationToken cancellation) =>
+        GrainFactory.MayEditForAll(by, cancellation);
 }

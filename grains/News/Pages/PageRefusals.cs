@@ -11,6 +11,7 @@ internal static class PageRefusals
         RefusalKind.Forbidden, "page.not_editor",
         "Editors and leaders of the national network's coordinators can edit the site's pages, and those of a centre its own pages. "
         + "Use a key with one of these roles.");
+    public static Refusal IdTaken { get; } = new(RefusalKind.Conflict, "page.id_taken", "Another page has this id. Choose another one.");
     public static Refusal NoText { get; } = new(
         RefusalKind.Invalid, "page.no_text", "A page needs a text in at least one language. To remove the page from the site, use `DELETE`.");
     public static Refusal LanguageTwice { get; } = new(

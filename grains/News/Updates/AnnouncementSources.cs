@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Activities;
+using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Members;
 using NetworkBackend.Shared.Journals;
@@ -71,10 +72,27 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
         return rows.Where(it => it.Source is not null).ToDictionary(it => it.Id, it => it.Source!);
     }
 
-    public async Task<UpdateView> AddTo(UpdateView view, CancellationToken cancellation)
+    /// <summary>Adds what the update announces. Only its owner learns that it quotes the minutes of an unlisted activity.</summary>
+    public async Task<UpdateView> AddTo(UpdateView view, Caller by, CancellationToken cancellation)
     {
+        var isOwner = view.Full && by.MayReadFor(view.Owner);
+        if (!isOwner && view.Source is { } quoted && !await IsListed(quoted.Activity, cancellation))
+        {
+            view = view with { Source = null };
+        }
+
         var sources = await Public([view.Id], cancellation);
         return view with { Announces = sources.GetValueOrDefault(view.Id) };
+    }
+
+    public async Task<bool> IsListed(ActivityId activity, CancellationToken cancellation)
+    {
+        var labels = await readModel.Query(
+            $"SELECT kind FROM activity_label WHERE activity = {activity.Value}",
+            row => row.Text("kind"),
+            cancellation
+        );
+        return labels.Contains("all");
     }
 
     /// <summary>The source, which is an unlisted activity only for those who organise it or are asked to.</summary>

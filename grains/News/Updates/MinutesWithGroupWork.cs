@@ -10,7 +10,7 @@ namespace NetworkBackend.Updates;
 internal static class MinutesWithGroupWork
 {
     /// <summary>Null if the source is not the minutes, if there is no group work, or if the whole is too long for an update.</summary>
-    public static async Task<UpdateText?> Read(
+    public static async Task<string?> Read(
         IProceedingsGrain proceedings,
         Caller by,
         PartSource source,
@@ -45,6 +45,18 @@ internal static class MinutesWithGroupWork
             }
         }
 
-        return new(minutes.Language, minutes.Title, body);
+        return body;
+    }
+
+    /// <summary>Begins with the activity's title, because "Referat" alone says nothing in a list of news.</summary>
+    public static string Title(string activity, string part)
+    {
+        if (part.StartsWith(activity, StringComparison.OrdinalIgnoreCase))
+        {
+            return part;
+        }
+
+        var both = $"{activity}: {part}";
+        return both.Length <= UpdateTextLimits.Title ? both : activity;
     }
 }

@@ -26,7 +26,7 @@ internal sealed class UpdateExport(
                     new(store),
                     cancellation
                 );
-                return await sources.AddTo(view, cancellation);
+                return await sources.AddTo(view, Caller.Public, cancellation);
             },
             it => it.Content.Texts.Sum(text => text.Title.Length + text.Body.Length),
             cancellation

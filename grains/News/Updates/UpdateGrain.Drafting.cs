@@ -43,18 +43,23 @@ internal sealed partial class UpdateGrain
     )
     {
         ForgetIfUnknown();
-        var activity = (await GrainFactory.Activity(source.Activity).Get(command.By, cancellation)).Value;
+        var activity = await GrainFactory.Activity(source.Activity).Get(command.By, cancellation);
         var open = await GrainFactory.NetworkQueries.OpenToNews(owner, cancellation);
         UpdateContent content = new(
             Texts: [],
             Topics: [],
             Tags: [],
-            Networks: [.. open.Where(it => it == activity?.Profile.Network)]
+            Networks: [.. open.Where(it => it == activity.Value?.Profile.Network)]
         );
         var trial = content with { Texts = [new("nb", text.Title, text.Text)] };
         if (await CannotDraft(command.By, owner, trial, cancellation) is { } refusal)
         {
             return refusal;
+        }
+
+        if (!activity.Succeeded)
+        {
+            return activity.Refusal;
         }
 
         var saved = await GrainFactory
@@ -73,7 +78,9 @@ internal sealed partial class UpdateGrain
             source,
             CancellationToken.None
         );
-        content = content with { Texts = whole is null ? [] : [whole] };
+        var profile = activity.Value.Profile;
+        var title = MinutesWithGroupWork.Title(profile.Title, saved.Value.Part.Title);
+        content = content with { Texts = [new(profile.Language, title, whole ?? saved.Value.Text)] };
         UpdateDraft draft = new(owner, content, Invite: [], Source: source);
         return await Draft(command.Step("draft"), draft, CancellationToken.None);
     }

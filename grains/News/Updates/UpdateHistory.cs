@@ -28,7 +28,7 @@ internal sealed class UpdateHistory(
     )
     {
         var view = await UpdateViews.Of(id, versioned, by, journal.Stream, ReadableTexts(), cancellation);
-        return await sources.AddTo(view, cancellation);
+        return await sources.AddTo(view, by, cancellation);
     }
 
     /// <summary>The current texts.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
@@ -12,6 +13,7 @@ namespace NetworkBackend.Networks;
 /// <param name="ForMember">The caller may act for the organisation.</param>
 /// <param name="IsOperator">The caller is an operator, who may import past memberships.</param>
 /// <param name="ClosedCentre">The organisation, if it is a centre that has closed down.</param>
+/// <param name="IsUnattended">The organisation has no editor or leader. Loaded only for recording its yes.</param>
 internal sealed record MembershipContext(
     bool NetworkExists,
     bool IsClosed,
@@ -19,7 +21,8 @@ internal sealed record MembershipContext(
     bool ForNetwork,
     bool ForMember,
     bool IsOperator,
-    OrganisationId? ClosedCentre = null
+    OrganisationId? ClosedCentre = null,
+    bool IsUnattended = false
 );
 
 /// <summary>The membership of one organisation in one network.</summary>
@@ -39,6 +42,14 @@ internal sealed record Membership
 
     /// <summary>The role of the current membership, or of the last one; null if there never was one.</summary>
     public string? TookPartAs { get; init; }
+
+    /// <summary>True while it is invited, and takes part according to a coordinator. That gives it no rights.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasRecordedYes { get; init; }
+
+    /// <summary>True once it has said no to an invitation. Nobody can record its yes after that.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasDeclined { get; init; }
 
     /// <summary>The network invites the organisation.</summary>
     public Decision<MembershipEvent> Invite(MembershipContext context, string role) =>
@@ -103,6 +114,33 @@ internal sealed record Membership
         AssignRole(context, role, since: null, today)
             .Unless(State == MembershipState.Active ? null : MembershipRefusals.NotFound);
 
+    /// <summary>The network records the organisation's yes. It can take that back also after its last day.</summary>
+    public Decision<MembershipEvent> RecordYes(MembershipContext context, RecordedYes yes) =>
+        yes.TakesPart switch
+        {
+            _ when CheckBothExist(context) is { } refusal => refusal,
+            _ when !context.ForNetwork => MembershipRefusals.NotForTheNetwork,
+            _ when State == MembershipState.None => MembershipRefusals.NotFound,
+            _ when yes.TakesPart == HasRecordedYes => Decision.AlreadySo,
+            false => new YesRecorded(TakesPart: false),
+            _ when CheckRecordable(context.IsUnattended) is { } refusal => refusal,
+            _ when context.IsClosed && !context.IsOperator => MembershipRefusals.Closed,
+            _ when context.ClosedCentre is { } closed => ClosedCentres.RefusalFor(closed),
+            _ => new YesRecorded(TakesPart: true),
+        };
+
+    /// <summary>Why nobody can say yes for the organisation; null if the network can.</summary>
+    public Refusal? CheckRecordable(bool isUnattended) =>
+        State switch
+        {
+            MembershipState.Active => MembershipRefusals.IsMember,
+            _ when HasDeclined => MembershipRefusals.HasDeclined,
+            MembershipState.Applied => MembershipRefusals.HasApplied,
+            not MembershipState.Invited => MembershipRefusals.NothingToAccept,
+            _ when !isUnattended => MembershipRefusals.HasStaff,
+            _ => null,
+        };
+
     /// <summary>Either side ends the membership, the invitation or the application.</summary>
     public Decision<MembershipEvent> Leave(MembershipContext context, DateOnly today) =>
         State switch
@@ -111,7 +149,9 @@ internal sealed record Membership
             _ when !context.ForMember && !context.ForNetwork => MembershipRefusals.NotForTheMember,
             MembershipState.Left => Decision.AlreadySo,
             MembershipState.None => MembershipRefusals.NotFound,
+            _ when HasRecordedYes && context.ForMember => new MemberLeft(today) { IsDeclined = true },
             _ when context.IsClosed && !context.IsOperator => MembershipRefusals.Closed,
+            MembershipState.Invited when !context.ForNetwork => new MemberLeft(today) { IsDeclined = true },
             _ => new MemberLeft(today),
         };
 
@@ -138,6 +178,7 @@ internal sealed record Membership
                 Since = agreed.Since,
                 Periods = Periods.Add(new(agreed.Since, null)),
                 TookPartAs = Role,
+                HasRecordedYes = false,
             },
             MembershipRoleChanged changed => this with
             {
@@ -149,8 +190,16 @@ internal sealed record Membership
                 State = MembershipState.Left,
                 Until = left.Until,
                 Periods = Periods.SetItem(Periods.Length - 1, Periods[^1] with { Until = left.Until }),
+                HasDeclined = HasDeclined || left.IsDeclined,
             },
-            MemberLeft left => this with { State = MembershipState.Left, Until = left.Until },
+            MemberLeft left => this with
+            {
+                State = MembershipState.Left,
+                Until = left.Until,
+                HasRecordedYes = false,
+                HasDeclined = HasDeclined || left.IsDeclined,
+            },
+            YesRecorded recorded => this with { HasRecordedYes = recorded.TakesPart },
             _ => this,
         };
 
@@ -168,11 +217,12 @@ internal sealed record Membership
             Role = TookPartAs!,
             Since = since,
             Until = until,
+            HasRecordedYes = false,
         };
     }
 
     public MembershipView View(NetworkId network, OrganisationId member, long version) =>
-        new(network, member, version, Role, State, Since, Until);
+        new(network, member, version, Role, State, Since, Until) { HasRecordedYes = HasRecordedYes };
 
     private Decision<MembershipEvent> AssignRole(
         MembershipContext context,

@@ -29,6 +29,8 @@ internal sealed class MembershipDefinition : IAggregateDefinition<Membership, Me
             MembershipAgreed agreed =>
                 $"accepted the membership of {member} in the network {network} from {agreed.Since:yyyy-MM-dd} on",
             MembershipRoleChanged changed => $"changed the role of {member} in the network {network} to {changed.Role}",
+            YesRecorded { TakesPart: true } => $"recorded that {member} takes part in the network {network}",
+            YesRecorded => $"took back that {member} takes part in the network {network}",
             MemberLeft left =>
                 $"ended the membership of {member} in the network {network} with {left.Until:yyyy-MM-dd}",
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),

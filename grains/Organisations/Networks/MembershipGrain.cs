@@ -61,6 +61,20 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
     public Task<Outcome<MembershipView>> ChangeRole(Command command, string role, CancellationToken cancellation) =>
         Record(command, (it, context) => KeepCoordinator(it, it.ChangeRole(context, role, Today)), cancellation);
 
+    public async Task<Outcome<MembershipView>> RecordYes(
+        Command command,
+        RecordedYes yes,
+        CancellationToken cancellation
+    )
+    {
+        var unattended = await GrainFactory.UpdateQueries.Unattended([Member], cancellation);
+        return await Record(
+            command,
+            (it, context) => it.RecordYes(context with { IsUnattended = !unattended.IsEmpty }, yes),
+            cancellation
+        );
+    }
+
     /// <summary>Each membership is a grain of its own, so only the transaction can know that another coordinator stays.</summary>
     private Decision<MembershipEvent> KeepCoordinator(Membership before, Decision<MembershipEvent> decision)
     {

@@ -23,6 +23,10 @@ internal static class MembershipRefusals
         RefusalKind.Conflict, "membership.has_applied", "The organisation has applied already. Accept its application instead.");
     public static Refusal IsInvited { get; } = new(
         RefusalKind.Conflict, "membership.is_invited", "The organisation is invited already. Accept the invitation instead.");
+    public static Refusal HasStaff { get; } = new(
+        RefusalKind.Conflict, "membership.has_staff", "The organisation has an editor or leader, so it answers for itself. Ask it to accept the invitation.");
+    public static Refusal HasDeclined { get; } = new(
+        RefusalKind.Conflict, "membership.has_declined", "The organisation has said no, so its yes cannot be recorded. Its leader can accept a new invitation.");
     public static Refusal SinceNotAllowed { get; } = new(
         RefusalKind.Forbidden, "membership.since_not_allowed", "Only operators can backdate memberships. Leave `since` out.");
     public static Refusal SinceInTheFuture { get; } = new(

@@ -3,11 +3,13 @@ using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Networks;
 
-/// <summary>Ended memberships, invitations and applications, and coordinators that are so no longer.</summary>
+/// <summary>Ended memberships, invitations and applications, answers that were taken back, and coordinators that are so no longer.</summary>
 internal sealed class MembershipRemovals : IRemovals<Membership, MembershipEvent>
 {
     private const string Ended = "ended";
     private const string RoleLowered = "role-lowered";
+    private const string YesTakenBack = "yes-taken-back";
+    private const string Declined = "invitation-declined";
     private const string Coordinator = "coordinator";
 
     public IEnumerable<Removal> In(Transition<Membership, MembershipEvent> change)
@@ -19,6 +21,21 @@ internal sealed class MembershipRemovals : IRemovals<Membership, MembershipEvent
         if (after.State != before.State && after.State is MembershipState.Left or MembershipState.Active)
         {
             yield return new(Ended) { IsReversed = after.State == MembershipState.Active };
+        }
+
+        if (change.Events is [YesRecorded recorded])
+        {
+            yield return new(YesTakenBack) { IsReversed = recorded.TakesPart };
+        }
+
+        // Only joining takes a no back.
+        if (change.Events is [MemberLeft { IsDeclined: true }])
+        {
+            yield return new(Declined);
+        }
+        else if (after.HasDeclined && change.Events is [.., MembershipAgreed])
+        {
+            yield return new(Declined) { IsReversed = true };
         }
 
         // Any other role replaces the one before, so that the last one is repeated.
@@ -35,6 +52,8 @@ internal sealed class MembershipRemovals : IRemovals<Membership, MembershipEvent
     public Decision<MembershipEvent> Repeat(Membership state, Removal removal, RemovalContext context) =>
         removal.Kind switch
         {
+            Declined when !state.HasDeclined => new MemberLeft(state.Until ?? context.Today) { IsDeclined = true },
+            YesTakenBack when state.HasRecordedYes => new YesRecorded(TakesPart: false),
             _ when state.State == MembershipState.Left => Decision.AlreadySo,
             Ended => new MemberLeft(context.Today),
             RoleLowered when state.Role != removal.Subject => new MembershipRoleChanged(removal.Subject),

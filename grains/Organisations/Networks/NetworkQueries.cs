@@ -174,6 +174,49 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     public Task<ImmutableArray<NetworkId>> OpenToNews(OrganisationId organisation, CancellationToken cancellation) =>
         Allowed(organisation, isNews: true, cancellation);
 
+    public async Task<ImmutableArray<Participant>> RecordedParticipants(
+        NetworkId network,
+        CancellationToken cancellation
+    )
+    {
+        var invited = await Invited(network, cancellation);
+        return [.. invited.Where(it => it.Membership.HasRecordedYes).Select(it => it.Participant)];
+    }
+
+    public async Task<ImmutableArray<OrganisationId>> Recordable(NetworkId network, CancellationToken cancellation)
+    {
+        var invited = await Invited(network, cancellation);
+        var unanswered = invited
+            .Where(it => !it.Membership.HasRecordedYes && it.Membership.CheckRecordable(isUnattended: true) is null)
+            .Select(it => it.Participant.Organisation)
+            .ToImmutableArray();
+        return unanswered.IsEmpty ? [] : await GrainFactory.UpdateQueries.Unattended(unanswered, cancellation);
+    }
+
+    private Task<ImmutableArray<(Membership Membership, Participant Participant)>> Invited(
+        NetworkId network,
+        CancellationToken cancellation
+    )
+    {
+        return readModel.Query(
+            $"""
+            SELECT m.member AS member, m.membership AS membership, o.profile AS organisation, c.profile AS centre
+            FROM membership_row m LEFT JOIN member_row o ON o.id = m.member LEFT JOIN centre_row c ON c.id = m.member
+            WHERE m.network = {network.Value} AND m.state = 'invited' ORDER BY m.member
+            """,
+            Read,
+            cancellation
+        );
+
+        // The role of an invitation counts only once the organisation has accepted it.
+        static (Membership, Participant) Read(IRow row)
+        {
+            var (name, kind) = ReadNameAndKind(row);
+            Participant participant = new(new(row.Text("member")), name, kind, Role: "member", Periods: []);
+            return (JournalJson.Read<Membership>(row.Text("membership")), participant);
+        }
+    }
+
     private static NetworkStanding StandingOf(NetworkId id, NetworkView? network, string? role) =>
         new(
             id,

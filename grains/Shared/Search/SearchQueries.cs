@@ -53,6 +53,12 @@ internal sealed class SearchQueries(
         }
 
         ImmutableArray<Clause> filter = [.. Labels(selection), .. await Readers(by, cancellation)];
+        var excluded = await PagesOfClosedCentres(cancellation);
+        if (!admitsMembers)
+        {
+            excluded = excluded.Add(new Clause.Term(SearchLabels.WithoutCentre));
+        }
+
         var tiers = SearchTiers.Of(wanted);
         List<FoundRow> rows = [];
         for (var tier = after?.Tier ?? 0; tier < tiers.Length && rows.Count < limit; tier++)
@@ -66,7 +72,7 @@ internal sealed class SearchQueries(
                     selection.To
                 );
                 Clause all = new Clause.All([match, .. filter]);
-                var clause = admitsMembers ? all : new Clause.Except(all, new Clause.Term(SearchLabels.WithoutCentre));
+                var clause = excluded.IsEmpty ? all : new Clause.Except(all, new Clause.Any(excluded));
                 rows.AddRange(
                     await index.Find(clause, range, limit - rows.Count, row => View(row, here), cancellation)
                 );
@@ -77,6 +83,18 @@ internal sealed class SearchQueries(
         Snippets snippets = new(wanted);
         var hits = rows.Select(it => Show(it, texts, snippets, selection.Language));
         return await warnings.AddTo([.. hits], cancellation);
+    }
+
+    /// <summary>They stay in the index, because a centre can open again.</summary>
+    private async Task<ImmutableArray<Clause>> PagesOfClosedCentres(CancellationToken cancellation)
+    {
+        var closed = await readModel.Query(
+            $"SELECT id FROM centre_row WHERE closing IS NOT NULL AND id > ''",
+            row => new Clause.Term(SearchLabels.Centre(new(row.Text("id")))),
+            cancellation
+        );
+        Clause.Term isPage = new(SearchLabels.Kind(ThingKind.Page));
+        return closed.IsEmpty ? [] : [new Clause.All([isPage, new Clause.Any([.. closed])])];
     }
 
     private static IEnumerable<Clause> Labels(Selection selection) =>

@@ -49,6 +49,10 @@ internal sealed partial class GoldenStory
             }
         );
 
+        await Send(HttpMethod.Post, $"{Path}/invitations", new { member = "laget" });
+        await Send(HttpMethod.Post, $"{Path}/members/laget/record-yes", new { takesPart = true });
+        await Send(HttpMethod.Post, $"{Path}/members/laget/leave");
+
         var update = await Id(
             HttpMethod.Post,
             "/v1/updates",

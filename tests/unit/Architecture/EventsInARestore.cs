@@ -14,7 +14,7 @@ public class EventsInARestore
         consultation: network_removed response_abandoned verdict_given party_left lead_changed
         hours: written
         key: rotated revoked
-        membership: left role_changed
+        membership: left role_changed yes_recorded
         network: changed
         offering: written moved host_answered network_removed
         page: removed

@@ -15,6 +15,7 @@ internal static class ActivityButtons
     public const string Open = "apne";
     public const string Confirm = "bekreft";
     public const string MarkHeld = "holdt";
+    public const string SaveCount = "antall";
     public const string PublishReport = "rapport";
     public const string GoAhead = "likevel";
     public const string Undo = "angre";
@@ -23,5 +24,6 @@ internal static class ActivityButtons
     public const string ProposeDate = "ny";
     public const string AnswerDates = "svar";
 
-    public static ImmutableArray<string> Steps { get; } = [Open, Confirm, MarkHeld, PublishReport, GoAhead, Undo];
+    public static ImmutableArray<string> Steps { get; } =
+    [Open, Confirm, MarkHeld, SaveCount, PublishReport, GoAhead, Undo];
 }

@@ -9,6 +9,7 @@ using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Networks;
+using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Desk.UnsavedTexts;
@@ -92,7 +93,7 @@ internal sealed class ActivityEditPages(
 
     /// <summary>An empty form, or one for a date of an offering that needs seats.</summary>
     private async Task<DeskResponse> ShowNew(DeskRequest request, CancellationToken cancellation) =>
-        request.At.IsMember && (await grains.NetworkQueries.OpenTo(request.Organisation, cancellation)).IsEmpty
+        request.At.IsMember && (await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)).IsEmpty
             ? await renderer.Desk<NoOpenNetworkPage>(request.At)
             : await Show(await OfferingDates.Begin(grains, request, cancellation), cancellation);
 
@@ -107,7 +108,7 @@ internal sealed class ActivityEditPages(
         var activity = await Find(request, cancellation);
         var stored = activity is null ? null : new[] { activity.Profile.Network }.OfType<NetworkId>();
         var open = activity is null
-            ? await grains.NetworkQueries.OpenTo(request.Organisation, cancellation)
+            ? await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)
             : await grains.Activity(activity.Id).OpenNetworks(request.By, cancellation);
         var networks = await NetworkChoice.Among(request, open, stored, cancellation);
         if (activity is null && request.Values.ContainsKey("id"))
@@ -152,12 +153,7 @@ internal sealed class ActivityEditPages(
         var grain = grains.Activity(activity.Id);
         var moved = request.Button switch
         {
-            ActivityButtons.MarkHeld => await grain.HoldAndAsk(
-                request.Command(),
-                basedOn: null,
-                counted: null,
-                cancellation
-            ),
+            ActivityButtons.MarkHeld or ActivityButtons.SaveCount => await Hold(request, grain, cancellation),
             ActivityButtons.GoAhead or ActivityButtons.Undo when HoursForm.Day(request.Line("dag")) is { } day =>
                 await grain.GoOn(
                     request.Command(),
@@ -181,6 +177,28 @@ internal sealed class ActivityEditPages(
         return moved.Succeeded
             ? DeskResponse.To(request.At.Links.Activity(activity.Id), SharedMessages.Saved)
             : await Show(request.With(moved.Refusal), cancellation);
+    }
+
+    private static async Task<Outcome<ActivityView>> Hold(
+        DeskRequest request,
+        IActivityGrain activity,
+        CancellationToken cancellation
+    )
+    {
+        if (!HeadCountFields.AreReadable(request))
+        {
+            return DeskWords.Unreadable(request.At.Words.NotANumberOfPeople);
+        }
+
+        var counted = HeadCountFields.Read(request);
+        if (request.Button == ActivityButtons.SaveCount)
+        {
+            return await activity.HoldCounted(request.Command(), basedOn: null, counted, cancellation);
+        }
+
+        // Empty fields must not remove a count that a colleague has just entered.
+        var isEmpty = counted is { Physical: null, Digital: null };
+        return await activity.HoldAndAsk(request.Command(), basedOn: null, isEmpty ? null : counted, cancellation);
     }
 
     private async Task<DeskResponse?> AskAboutHost(DeskRequest request, ActivityId id, CancellationToken cancellation)

@@ -203,9 +203,9 @@ internal sealed class ActivityMessages : IDeskMessages
             "The activity is not on that day. Choose one of its days."),
         new(
             "activity.session_outside",
-            "Programmet må ligge mellom start og slutt.",
-            "Programmet må liggje mellom start og slutt.",
-            "The programme must be between the start and the end."),
+            "Programmet må ligge mellom start og slutt. Endre tidene, eller rett programmet lenger nede.",
+            "Programmet må liggje mellom start og slutt. Endre tidene, eller rett programmet lenger nede.",
+            "The programme must be between the start and the end. Change the times, or correct the programme further down."),
         new(
             "activity.commissioner_organises",
             "Tjenesten som ba om dette, skal ikke se hvem som deltar. Derfor kan den ikke også arrangere.",

@@ -75,6 +75,19 @@ internal static class ActivityWords
         public string OpenSignUp => words["Åpne påmeldingen", "Opne påmeldinga", "Open sign-up"];
         public string WasHeld => words[
             "Aktiviteten er gjennomført", "Aktiviteten er gjennomført", "The activity has taken place"];
+        public string HeadCountInPerson => words[
+            "Hvor mange møtte opp? (valgfritt)", "Kor mange møtte opp? (valfritt)", "How many came in person? (optional)"];
+        public string HeadCountOnline => words[
+            "Hvor mange var med på nett? (valgfritt)",
+            "Kor mange var med på nett? (valfritt)",
+            "How many joined online? (optional)"];
+        public string HeadCountIsPublic => words[
+            "Tallet blir offentlig, og du kan rette det senere. Har dere krysset av flere på lista, gjelder lista.",
+            "Talet blir offentleg, og du kan rette det seinare. Har de kryssa av fleire på lista, gjeld lista.",
+            "The number becomes public, and you can correct it later. If you ticked off more people, the list counts instead."];
+        public string ChangeHeadCount => words[
+            "Skriv eller rett hvor mange som kom", "Skriv eller rett kor mange som kom", "Add or correct the head count"];
+        public string SaveHeadCount => words["Bruk dette tallet", "Bruk dette talet", "Use this number"];
         public string ReportingMeans => words[
             "Når du publiserer rapporten, kan alle lese referatet og svarene på evalueringen.",
             "Når du publiserer rapporten, kan alle lese referatet og svara på evalueringa.",

@@ -6,4 +6,6 @@ internal static class MembershipButtons
     public const string Accept = "ja";
     public const string End = "nei";
     public const string Apply = "sok";
+    public const string RecordYes = "har-sagt-ja";
+    public const string TakeBackYes = "angre-ja";
 }

@@ -18,7 +18,7 @@ namespace NetworkBackend.Web.Desk.Networks;
 
 /// <summary>The model of a network's page at the desk.</summary>
 /// <param name="Memberships">Its memberships in every state.</param>
-/// <param name="MayPost">True if the organisation may begin an item in it: after the last day, only news.</param>
+/// <param name="MayPost">True if the organisation may begin an item in it: after the last day, only news and activities.</param>
 /// <param name="News">A page of its updates, with those for members if the caller may read them.</param>
 /// <param name="Older">The cursor of the next page; null for none.</param>
 public sealed record NetworkDeskModel(
@@ -36,6 +36,9 @@ public sealed record NetworkDeskModel(
 
     /// <summary>Its public consultations and op-eds, latest deadline first.</summary>
     public ImmutableArray<ConsultationView> JointTexts { get; init; } = [];
+
+    /// <summary>The invited organisations whose yes a coordinator can record.</summary>
+    public ImmutableArray<OrganisationId> Recordable { get; init; } = [];
 
     /// <summary>The membership that a coordinator has chosen to change; null for none.</summary>
     public MembershipView? Chosen { get; init; }
@@ -85,6 +88,8 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
                     MembershipButtons.Accept,
                     MembershipButtons.End,
                     MembershipButtons.Apply,
+                    MembershipButtons.RecordYes,
+                    MembershipButtons.TakeBackYes,
                     .. MembershipView.Roles,
                 ],
             },
@@ -147,6 +152,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
             Coming = [.. coming],
             Offerings = await OfferingsOf(id, cancellation),
             JointTexts = await JointTextsOf(id, cancellation),
+            Recordable = await grains.NetworkQueries.Recordable(id, cancellation),
             Chosen = memberships.FirstOrDefault(it => it.Member.Value == request.Query["medlem"]),
         };
         return await renderer.Desk<OwnNetworkPage>(request.At, model);
@@ -203,6 +209,8 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
             MembershipButtons.Accept => await membership.Accept(command, since: null, cancellation),
             MembershipButtons.End => await membership.End(command, cancellation),
             MembershipButtons.Apply => await membership.Apply(command, "member", cancellation),
+            MembershipButtons.RecordYes => await membership.RecordYes(command, new(TakesPart: true), cancellation),
+            MembershipButtons.TakeBackYes => await membership.RecordYes(command, new(TakesPart: false), cancellation),
             var role when MembershipView.Roles.Contains(role) => await membership.ChangeRole(
                 command,
                 role,

@@ -68,6 +68,20 @@ internal static class NetworkDeskWords
             "Trekk invitasjonen",
             "Withdraw the invitation"];
         public string AdmitApplicant => words["Ta dem med", "Ta dei med", "Let them join"];
+        public string InvitedWithoutStaff => words[
+            "Inviterte som ikke logger inn", "Inviterte som ikkje loggar inn", "Invited organisations that do not sign in"];
+        public string RecordingYesMeans => words[
+            "Spør dem, og trykk når de har sagt ja. Da viser nettstedet at de er med «ifølge koordinatoren». De får ingen tilgang.",
+            "Spør dei, og trykk når dei har sagt ja. Då viser nettstaden at dei er med «ifølgje koordinatoren». Dei får ingen tilgang.",
+            "Ask them, and press when they have said yes. The site then lists them ‘according to the coordinator’. They get no access."];
+        public string HasSaidYesToUs(string name) => words[$"{name} har sagt ja", $"{name} har sagt ja", $"{name} has said yes"];
+        public string TakeBackYes => words["Ta tilbake svaret", "Ta tilbake svaret", "Take back the answer"];
+        public string DenyRecordedYes => words[
+            "Si nei, og fjern navnet for godt", "Sei nei, og fjern namnet for godt", "Say no, and remove the name for good"];
+        public string CoordinatorNamesYou => words[
+            "Koordinatoren har oppgitt at dere sa ja, så navnet deres står på nettverkets side. Sier en leder hos dere nei, fjerner vi det.",
+            "Koordinatoren har oppgitt at de sa ja, så namnet dykkar står på sida til nettverket. Seier ein leiar hos dykk nei, fjernar vi det.",
+            "The coordinator has recorded your yes, so the network’s page names you. If your leader says no, we remove the name."];
         public string LeaveNetwork => words["Gå ut av nettverket", "Gå ut av nettverket", "Leave the network"];
         public string LeavingNetworkMeans => words[
             "Det dere har lagt ut, blir stående. Dere kan ikke legge ut mer her, eller lese saker for medlemmer.",
@@ -198,6 +212,7 @@ internal static class NetworkDeskWords
         return membership.State switch
         {
             MembershipState.Active => NorwegianDates.Capital(role),
+            MembershipState.Invited when membership.HasRecordedYes => at.Site.Words.AccordingToCoordinator,
             MembershipState.Invited => at.Words.InvitedAs(role),
             MembershipState.Applied => at.Words.AppliesAs(role),
             _ => at.Words.HasLeftOrDeclined,

@@ -95,6 +95,16 @@ internal sealed class NetworkMessages : IDeskMessages
             "Spør senteret om å arrangere sammen med dere, og lagre. Publiser når de har sagt ja.",
             "Spør senteret om å arrangere saman med dykk, og lagre. Publiser når dei har sagt ja.",
             "Ask the centre to organise it with you, and save. Publish when it has said yes."),
+        new(
+            "membership.has_staff",
+            "De kan logge inn, så de må svare selv.",
+            "Dei kan logge inn, så dei må svare sjølve.",
+            "They can sign in, so they have to answer for themselves."),
+        new(
+            "membership.has_declined",
+            "De har sagt nei, så dere kan ikke svare for dem.",
+            "Dei har sagt nei, så de kan ikkje svare for dei.",
+            "They have said no, so you cannot answer for them."),
         new("network.no_reason", "Skriv hvorfor.", "Skriv kvifor.", "Please say why."),
         new(
             "membership.not_coordinator",

@@ -47,17 +47,17 @@ internal static class OfferingEditWords
         public string ExtraDate => words["En ekstra dag", "Ein ekstra dag", "An extra day"];
         public string HowManyCame => words["Hvor mange kom?", "Kor mange kom?", "How many came?"];
         public string AboutCounting => words[
-            "Bare dere ser disse tallene. Når året er over, viser nettsiden summen, men bare hvis den er minst fem.",
-            "Berre de ser desse tala. Når året er over, viser nettsida summen, men berre om han er minst fem.",
-            "Only you see these numbers. When the year is over, the site shows the total, but only if it is at least five."];
+            "Bare dere ser tallet for hver dag.",
+            "Berre de ser talet for kvar dag.",
+            "Only you see the number for each day."];
         public string NotANumberOfPeople => words[
             "Skriv antallet som et tall, for eksempel 12.",
             "Skriv talet på folk som eit tal, til dømes 12.",
             "Enter a number, such as 12."];
-        public string CameSoFar(int people, int days) => words[
-            $"Så langt i år: {people} på {days} {(days == 1 ? "gang" : "ganger")}.",
-            $"Så langt i år: {people} på {days} {(days == 1 ? "gong" : "gonger")}.",
-            $"So far this year: {people} on {days} {(days == 1 ? "day" : "days")}."];
+        public string CameInYear(int year, int visits, int days) => words[
+            $"{year}: {visits} besøk på {days} {(days == 1 ? "dag" : "dager")} med telling.",
+            $"{year}: {visits} besøk på {days} {(days == 1 ? "dag" : "dagar")} med teljing.",
+            $"{year}: {visits} {(visits == 1 ? "visit" : "visits")} on {days} counted {(days == 1 ? "day" : "days")}."];
         public string WhatIsItCalled => words["Hva heter det?", "Kva heiter det?", "What is it called?"];
         public string TitleExample => words["Kafé for alle", "Kafé for alle", "Café for everyone"];
         public string WhenIsIt => words["Når er det?", "Når er det?", "When is it?"];

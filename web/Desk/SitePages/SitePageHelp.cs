@@ -11,6 +11,11 @@ internal static class SitePageHelp
     {
         public ImmutableArray<HelpTopic> HelpWithPages =>
         [
+            new(words["Lage en egen side", "Lage ei eiga side", "Write a page of your own"],
+                words[
+                    $"Velg **{words.NewPage}**, skriv, og trykk på **{words.Publish}**. Senterets side får en lenke til den.",
+                    $"Vel **{words.NewPage}**, skriv, og trykk på **{words.Publish}**. Sida til senteret får ei lenke til henne.",
+                    $"Choose **{words.NewPage}**, write, and press **{words.Publish}**. The centre’s page gets a link to it."]),
             new(words["Endre en fast side", "Endre ei fast side", "Change a standard page"],
                 words[
                     $"Åpne siden, rett teksten, og trykk på **{words.Publish}**. Sentrene som koordinerer nettverket, kan gjøre dette.",

@@ -13,5 +13,7 @@ internal static class SitePagePaths
         public string NewSitePage => $"{links.SitePages}/{DeskLinks.New}";
 
         public string SitePage(PageId id) => $"{links.SitePages}/{id}";
+
+        public string SitePageRemoval(PageId id) => $"{links.SitePage(id)}/slett";
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Activities;
 using NetworkBackend.Networks;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
@@ -86,4 +87,9 @@ public sealed partial record PublicUpdate(
     ImmutableArray<NetworkId> Networks,
     bool IsMaterial,
     bool IsAnnouncement
-);
+)
+{
+    /// <summary>The activity from whose minutes it was made, while that is listed.</summary>
+    [Id(0)]
+    public ActivityId? MadeFrom { get; init; }
+}

@@ -17,7 +17,7 @@ internal static class PoolViews
     /// <summary>Attendance is the head count, or the recorded attendance if that is higher.</summary>
     private static PoolView View(Activity activity, AttendanceMode mode, Pool pool)
     {
-        var counted = mode == AttendanceMode.Physical ? activity.Counted?.Physical : activity.Counted?.Digital;
+        var counted = activity.Counted?.Of(mode);
         return new(
             Mode: mode,
             Capacity: pool.Plan.Capacity,

@@ -110,29 +110,40 @@ internal sealed record ActivityReport(
             speaker.Organisation is { } organisation ? $"{speaker.Role} ({NameOf(organisation)})" : speaker.Role;
     }
 
-    /// <summary>Empty if there were no registrations, because the attendance is then unknown.</summary>
+    /// <summary>Has only the figures that are known: a zero would say that nobody came.</summary>
     private IEnumerable<Block> Attendance()
     {
-        if (Activity.Pools.All(it => it.Taken == 0))
+        var hasRegistrations = Activity.Pools.Any(it => it.Taken > 0);
+        var hasCount = Activity.Pools.Any(IsCounted);
+        if (!hasRegistrations && !hasCount)
         {
             return [];
         }
 
-        var rows = Activity.Pools.Select(Cells);
+        List<(string Heading, Func<PoolView, string> Cell)> columns =
+        [
+            (Wording.How, it => Wording.ModeOf(it.Mode)),
+            (Wording.Seats, it => it.Capacity is { } capacity ? Number(capacity) : Wording.AsManyAsCame),
+        ];
+        if (hasRegistrations)
+        {
+            columns.Add((Wording.Registered, it => Number(it.Taken)));
+        }
+
+        if (hasCount)
+        {
+            columns.Add((Wording.Attended, it => IsCounted(it) ? Number(it.Attended) : Wording.NotCounted));
+        }
+
+        var rows = Activity.Pools.Select(pool => columns.Select(it => it.Cell(pool)).ToArray());
         return
         [
             Title(2, "attendance", Wording.Attendance),
-            Table(Wording.Attendance, [Wording.How, Wording.Seats, Wording.Registered, Wording.Attended], rows),
+            Table(Wording.Attendance, [.. columns.Select(it => it.Heading)], rows),
         ];
-
-        string[] Cells(PoolView pool) =>
-            [
-                Wording.ModeOf(pool.Mode),
-                pool.Capacity is { } capacity ? Number(capacity) : Wording.AsManyAsCame,
-                Number(pool.Taken),
-                Number(pool.Attended),
-            ];
     }
+
+    private bool IsCounted(PoolView pool) => pool.Attended > 0 || Activity.Counted?.Of(pool.Mode) is not null;
 
     private IEnumerable<Block> Changes()
     {

@@ -25,6 +25,7 @@ internal sealed class ReportWording(string language)
     public string AsManyAsCame => _say["så mange som kom", "as many as came"];
     public string Registered => _say["Påmeldt", "Påmelde", "Registered"];
     public string Attended => _say["Møtte", "Attended"];
+    public string NotCounted => _say["ikke talt", "ikkje talt", "not counted"];
     public string Changes => _say["Endringer underveis", "Endringar undervegs", "Changes on the way"];
     public string GroupWork => _say["Gruppearbeid", "Group work"];
     public string Evaluation => _say["Evaluering", "Evaluation"];

@@ -2,17 +2,20 @@ using System.Collections.Immutable;
 using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
+using NetworkBackend.Proceedings;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Feeds.Syndication;
 
 /// <summary>Gives entries, tombstones and feeds the names that documents show.</summary>
-internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored) : ISingleton
+internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored, AnnouncementSources sources)
+    : ISingleton
 {
     private const string Details = """
         SELECT u.networks AS networks, u.material AS material,
-          (SELECT c.profile FROM centre_row c WHERE c.id = u.owner) AS profile
+          (SELECT c.profile FROM centre_row c WHERE c.id = u.owner) AS profile,
+          (SELECT j.payload FROM journal j WHERE j.stream = 'update/u:' || u.id AND j.version = 1) AS drafted
         FROM update_row u WHERE u.id = @p0 AND u.audience = 'public'
         """;
 
@@ -36,7 +39,13 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
                 ? ImmutableDictionary<OrganisationId, string>.Empty.Add(owner, name)
                 : await Names(row.Entry.Centres, cancellation);
         var isAnnouncement = row.Entry.Announces is not null;
-        return new(Of(row, names), details.Networks, details.IsMaterial, isAnnouncement);
+        PublicUpdate found = new(Of(row, names), details.Networks, details.IsMaterial, isAnnouncement);
+        if (details.Source is { } source && await sources.IsListed(source.Activity, cancellation))
+        {
+            return found with { MadeFrom = source.Activity };
+        }
+
+        return found;
     }
 
     /// <summary>Entries that were read with bodies, without those whose texts are all redacted.</summary>
@@ -220,12 +229,21 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     /// <summary>The part of a profile that centres and networks have in common.</summary>
     private sealed record ProfileName(string Name);
 
-    private sealed record UpdateDetails(ImmutableArray<NetworkId> Networks, bool IsMaterial, string? CentreName)
+    /// <summary>The part of <see cref="UpdateDrafted"/> that names the quoted minutes.</summary>
+    private sealed record DraftSource(Provenance? Source = null);
+
+    private sealed record UpdateDetails(
+        ImmutableArray<NetworkId> Networks,
+        bool IsMaterial,
+        Provenance? Source,
+        string? CentreName
+    )
     {
         public static UpdateDetails From(IRow row) =>
             new(
                 Networks: JournalJson.Read<ImmutableArray<NetworkId>>(row.Text("networks")),
                 IsMaterial: row.TextOrNull("material") is not null,
+                Source: JournalJson.Read<DraftSource>(row.TextOrNull("drafted") ?? "{}").Source,
                 CentreName: row.TextOrNull("profile") is { } profile
                     ? JournalJson.Read<ProfileName>(profile).Name
                     : null

@@ -35,4 +35,11 @@ internal sealed partial class Story
         );
         await Post($"/v1/networks/{network}/consultations/{consultation.IsStatus(201).Text("id")}/remove", removal);
     }
+
+    private async Task RecordYes(string network)
+    {
+        var member = await gateway.Member();
+        (await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member })).IsStatus(201);
+        await Post($"/v1/networks/{network}/members/{member}/record-yes", new { takesPart = true });
+    }
 }

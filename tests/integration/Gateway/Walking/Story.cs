@@ -263,6 +263,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             $"/v1/networks/{network}/activities/{fair.Text("id")}/remove",
             new { reason = "Dette handler ikke om recovery." }
         );
+        await RecordYes(network);
         await RemoveFromNetwork(network);
         await Post($"/v1/networks/{network}/members/{member}/leave", null, member);
     }

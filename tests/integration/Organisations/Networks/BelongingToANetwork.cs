@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Networks;
 public class BelongingToANetwork(RunningGateway gateway)
 {
     [Fact]
-    public async Task lets_a_coordinator_post_always_and_only_news_after_the_last_day()
+    public async Task only_a_coordinator_posts_news_and_activities_after_the_last_day()
     {
         var network = await SmallNetwork.Start(gateway, membersPublish: false);
         var members = new[]
@@ -24,7 +24,7 @@ public class BelongingToANetwork(RunningGateway gateway)
 
         (await gateway.Operator.Patch(network.Path, new { to = "2020-01-01" }, IfMatch.Any)).IsStatus(200);
 
-        (await network.Municipality.Post("/v1/activities", seminar)).IsStatus(403);
+        (await network.Municipality.Post("/v1/activities", seminar)).IsStatus(201);
         (await network.Coordinator.Post("/v1/updates", network.Update(network.Centre))).IsProblem(
             409,
             "network.closed"

@@ -43,6 +43,7 @@ public class ReadingTheFigures(RunningGateway gateway)
                 "takenDigital",
                 "attendedPhysical",
                 "attendedDigital",
+                "counted",
             ],
             rows[0]
         );
@@ -53,6 +54,7 @@ public class ReadingTheFigures(RunningGateway gateway)
                 "2022",
                 "seminar",
                 "1",
+                "0",
                 "0",
                 "0",
                 "0",
@@ -97,7 +99,7 @@ public class ReadingTheFigures(RunningGateway gateway)
         var answer = await gateway.Public.Get($"/v1/evidence/attendance.csv?centre={owner}&for=excel");
         var lines = new UTF8Encoding(true).GetString(answer.Body).TrimStart('\uFEFF').Split("\r\n");
         Assert.Equal(
-            "Senter;Navn;År;Type;Aktiviteter;Felles med andre;Påmeldt fysisk;Påmeldt digitalt;Møtt fysisk;Møtt digitalt",
+            "Senter;Navn;År;Type;Aktiviteter;Felles med andre;Påmeldt fysisk;Påmeldt digitalt;Møtt fysisk;Møtt digitalt;Aktiviteter med telling",
             lines[0]
         );
         Assert.Equal(

@@ -44,7 +44,7 @@ public class TimingDaysWithAProgramme
     [InlineData("2/11-2/15 3/10-3/12", "2/9-2/15 3/10-3/16")]
     [InlineData("2/8-2/15 3/10-3/12 4/10-4/11", "2/8-2/15 3/10-3/12 4/10-4/11")]
     [InlineData("", "2/9-3/16")]
-    public void a_saved_programme_extends_a_conference_but_never_shortens_it(string programme, string days)
+    public void a_programme_that_cancels_no_day_only_extends_a_conference(string programme, string days)
     {
         var change = ActivityChange.None with { Programme = [.. Sessions(programme)] };
 
@@ -59,6 +59,49 @@ public class TimingDaysWithAProgramme
         );
 
         Assert.Equal(days, DaysOf(conference.After(saved)));
+        Assert.Null(conference.After(saved).History);
+    }
+
+    [Theory]
+    [InlineData("2/9-2/12", "2/9-2/12")]
+    [InlineData("2/10-2/11 2/11-2/12", "2/10-2/12")]
+    [InlineData("3/10-3/12", "3/10-3/12")]
+    [InlineData("3/10-3/12 3/12-3/14", "3/10-3/16")]
+    [InlineData("2/9-2/11 2/20-3/1", "2/9-3/1")]
+    public void a_programme_that_cancels_a_day_shortens_a_conference(string programme, string days)
+    {
+        var change = ActivityChange.None with { Programme = [.. Sessions(programme)] };
+
+        var patched = conference.After(conference.Change(Editor(Sagatun), null, change, ActivityContext.Nothing, Noon));
+
+        Assert.Equal(days, DaysOf(patched));
+        Assert.Equal(days, DaysOf(Saved(programme, To(ActivityShape.Physical))));
+    }
+
+    [Theory]
+    [InlineData("2/9-2/12", "2/9-2/12", false)]
+    [InlineData("2/9-2/12", "2/9-2/12", true)]
+    [InlineData("2/9-2/10 2/10-2/11", "2/8-2/12", false)]
+    [InlineData("2/9-2/12", "9/9-9/12", false)]
+    [InlineData("2/9-2/12 3/10-3/12", "2/9-2/12", true)]
+    [InlineData("", "2/9-2/10", true)]
+    public void the_remaining_day_gets_the_given_hours(string programme, string hours, bool cancelsSecondDay)
+    {
+        var shape = Move(2, hours);
+        if (cancelsSecondDay)
+        {
+            shape = shape with { Days = shape.Days.Add(new(new(2026, 10, 3), Starts: null)) };
+        }
+
+        Assert.Equal(hours, DaysOf(Saved(programme, shape)));
+    }
+
+    private static Activity Saved(string programme, ShapeChange shape)
+    {
+        var change = ActivityChange.None with { Programme = [.. Sessions(programme)] };
+        return conference.After(
+            conference.Save(Editor(Sagatun), null, change, shape, "hash", ActivityContext.Nothing, Noon)
+        );
     }
 
     private static Activity Plan(string time, string programme) =>

@@ -78,6 +78,26 @@ public class WritingAPage
         Assert.Equal(PageRefusals.NotFound, removed.Remove(editor).Refusal);
     }
 
+    [Theory]
+    [InlineData("kbt-styret", "kbt", true, true)]
+    [InlineData("kbt-styret", "kbt", false, false)]
+    [InlineData("styret", "kbt", true, false)]
+    [InlineData("sagatun-styret", "sagatun", true, false)]
+    [InlineData("kbt-styret", null, true, false)]
+    public void an_open_centre_creates_only_its_own_pages(string id, string? centre, bool isOpen, bool isCreated)
+    {
+        PageContext context = new(TestCaller.Editor(new("kbt")), MayEditAllPages: false) { IsForOpenCentre = isOpen };
+        var requested = Page(texts) with { Centre = centre is null ? null : new(centre) };
+
+        var decision = EditablePage.None.Create(context, new(id), requested, now);
+
+        Assert.Equal(isCreated ? null : PageRefusals.NotAnEditor, decision.Refusal);
+    }
+
+    [Fact]
+    public void a_new_page_cannot_replace_a_built_in_one() =>
+        Assert.Equal(PageRefusals.IdTaken, EditablePage.None.Create(editor, new("om"), Page(texts), now).Refusal);
+
     private static RequestedPage Page(ImmutableArray<TextHash> hashes) =>
         new([.. hashes.Select(it => new UpdateText(it.Language, "Om oss", "Tekst."))], hashes);
 }

@@ -1,5 +1,7 @@
+using NetworkBackend.Callers;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Tests.Networks;
 
@@ -227,4 +229,40 @@ public class AgreeingOnAMembership
             MembershipRefusals.NoSuchOrganisation,
             none.Invite(oper with { OrganisationExists = false }, "member").Refusal
         );
+
+    [Fact]
+    public void a_yes_is_recorded_only_by_the_network_for_an_invited_organisation_without_staff()
+    {
+        RecordedYes yes = new(TakesPart: true);
+        var unattended = coordinator with { IsUnattended = true };
+        var invitedAgain = invited.With(invited.Leave(member, today).Events[0]).With(new MemberInvited("member"));
+
+        Assert.Equal("yes", Word(invited.RecordYes(unattended, yes)));
+        Assert.Equal("so", Word(invited.With(new YesRecorded(TakesPart: true)).RecordYes(unattended, yes)));
+        Assert.Equal("membership.has_staff", Word(invited.RecordYes(coordinator, yes)));
+        Assert.Equal("membership.not_coordinator", Word(invited.RecordYes(member, yes)));
+        Assert.Equal("membership.nothing_to_accept", Word(left.RecordYes(unattended, yes)));
+        Assert.Equal("membership.has_declined", Word(invitedAgain.RecordYes(unattended, yes)));
+        Assert.Equal("network.closed", Word(invited.RecordYes(unattended with { IsClosed = true }, yes)));
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public void a_restore_repeats_the_end_of_a_recorded_yes(bool isDeclined)
+    {
+        var backup = invited.With(new YesRecorded(TakesPart: true));
+        var ended = isDeclined ? backup.Leave(oper, today) : backup.RecordYes(coordinator, new(TakesPart: false));
+        MembershipRemovals removals = new();
+        RemovalContext context = new("membership/m:a/b", TestClock.Now);
+
+        var restored = backup;
+        foreach (var step in removals.In(new(backup, ended.Events, backup.With(ended.Events[0]), Caller.System, today)))
+        {
+            restored = removals
+                .Repeat(restored, step, context)
+                .Events.Aggregate(restored, (it, change) => it.With(change));
+        }
+
+        Assert.False(restored.HasRecordedYes);
+        Assert.Equal(isDeclined, restored.HasDeclined);
+    }
 }

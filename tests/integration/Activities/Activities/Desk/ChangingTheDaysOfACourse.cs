@@ -190,6 +190,23 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
         Assert.Equal(days, await Agenda());
     }
 
+    [Fact]
+    public async Task hours_that_leave_a_session_outside_show_the_programme()
+    {
+        await Publish(
+            ("ganger", ""),
+            ("til", "2099-03-20T15:00"),
+            ("program", "19.3. 18–19 A\n19.3. 20–21 B\n20.3. 9–12 C")
+        );
+
+        await staff.Press("Lagre", ("slutt-2099-03-19", "19:00"));
+
+        Says("rett programmet");
+        Assert.True(staff.Page.QuerySelector("[name=program]")!.Closest("details")!.HasAttribute("open"));
+        await staff.Press("Lagre", ("program", "18–19 A"));
+        Assert.Equal("19.3 18-19", await Agenda());
+    }
+
     private static (string Name, object? Value)[] Fields(string typed) =>
         [.. typed.Split('&').Select(it => it.Split('=')).Select(it => (it[0], (object?)it[1]))];
 

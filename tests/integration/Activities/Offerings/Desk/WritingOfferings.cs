@@ -20,6 +20,46 @@ public class WritingOfferings(RunningGateway gateway)
     ];
 
     [Fact]
+    public async Task yearly_sums_are_at_the_desk_and_not_on_the_site()
+    {
+        var owner = await gateway.Centre();
+        var times = new[]
+        {
+            new
+            {
+                days = new[] { "mon" },
+                starts = "18:00",
+                ends = "20:00",
+            },
+        };
+        var texts = ExampleItems.InBokmal("Turgruppe", "");
+        var offering = new
+        {
+            owner,
+            kind = "drop-in",
+            access = "walk-in",
+            texts,
+            times,
+            publish = true,
+        };
+        var id = (await gateway.Operator.Post("/v1/offerings", offering)).IsStatus(201).Text("id");
+        foreach (var monday in new[] { "2025-12-01", "2025-12-08", "2026-01-05" })
+        {
+            (await gateway.Operator.Put($"/v1/offerings/{id}/dates/{monday}", new { came = 12 }, IfMatch.Any)).IsStatus(
+                200
+            );
+        }
+
+        using var reader = await Visitor.For(gateway, owner);
+        await reader.Open($"/desk/{owner}/tilbud/{id}");
+
+        reader.Shows("2025: 24 besøk på 2 dager");
+        reader.Shows("2026: 12 besøk på 1 dag");
+        await reader.Open($"/tilbud/{id}");
+        reader.ShowsNo("i 2025");
+    }
+
+    [Fact]
     public async Task needs_a_name_a_day_and_a_time()
     {
         var centre = await Centre();

@@ -1,0 +1,53 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Networks;
+
+namespace NetworkBackend.Tests.Pages.Desk;
+
+[Collection("desk")]
+public class PublishingACentresPage(RunningGateway gateway)
+{
+    [
+        Theory,
+        InlineData("Brukerstyret"),
+        InlineData("Om brukerstyret, mandatet, vedtektene og alt det andre som årsmøtet har bestemt")
+    ]
+    public async Task a_second_page_with_the_same_title_leaves_the_first(string title)
+    {
+        var centre = await gateway.Centre();
+        using var editor = await Visitor.For(gateway, centre);
+
+        var first = await Publish(editor, centre, title, "Mandatet.");
+        var second = await Publish(editor, centre, title, "Vedtektene.");
+        await editor.Open($"/desk/{centre}/sider/{second}");
+        await editor.Press("Slett for godt");
+
+        Assert.StartsWith($"{centre}-", first, StringComparison.Ordinal);
+        (await gateway.Public.Get($"/sider/{second}")).IsStatus(404);
+        await editor.Open($"/sentre/{centre}");
+        await editor.Follow(title);
+        editor.Shows("Mandatet.");
+    }
+
+    [Fact]
+    public async Task the_page_leaves_search_and_sitemap_when_the_centre_closes()
+    {
+        var centre = await gateway.Centre();
+        using var editor = await Visitor.For(gateway, centre);
+        var page = await Publish(editor, centre, "Styret", "Vi møtes i tindvedstua.");
+        string[] lists = ["/v1/search?q=tindvedstua", "/sok?q=tindvedstua", "/sitemap-sider.xml"];
+        await SmallNetwork.Expect(gateway, page, isListed: true, lists);
+
+        (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, IfMatch.Any)).IsStatus(200);
+
+        await SmallNetwork.Expect(gateway, page, isListed: false, lists);
+    }
+
+    private static async Task<string> Publish(Visitor editor, string centre, string title, string text)
+    {
+        await editor.Open($"/desk/{centre}/sider");
+        await editor.Follow("Ny side");
+        await editor.Press("Publiser", ("tittel-side", title), ("tekst-side", text));
+        return editor.Path["/sider/".Length..];
+    }
+}
