@@ -114,7 +114,7 @@ public sealed partial record ActivityView(
     {
         var isOpen = State is ActivityState.Open or ActivityState.Full;
         var isOpenElsewhere = State == ActivityState.Confirmed && Profile.SignUpUrl is not null;
-        var hasClosed = (SignUpCloses ?? Starts) <= now;
+        var hasClosed = (SignUpCloses ?? Starts) <= now || IsOver(now);
         return (isOpen || isOpenElsewhere) && !hasClosed;
     }
 

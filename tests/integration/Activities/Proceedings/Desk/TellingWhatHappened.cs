@@ -68,6 +68,27 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
         await SmallNetwork.Expect(gateway, id, isListed: false, [.. outputs, $"/nettverk/{network.Id}"]);
     }
 
+    [Theory, InlineData("2020-01"), InlineData("2020-01-06/2020-01-07")]
+    public async Task a_past_period_has_no_button_for_signing_up_elsewhere(string period)
+    {
+        var course = new
+        {
+            owner = await gateway.Centre(),
+            kind = "course",
+            title = "Kurs",
+            format = "digital",
+            period,
+            pools = new { digital = new { } },
+            signUpUrl = "https://kurs.example/",
+        };
+        id = (await gateway.Operator.Post("/v1/activities", course)).IsStatus(201).Text("id");
+
+        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any)).IsStatus(200);
+
+        await SmallNetwork.Expect(gateway, "Dette er over", isListed: true, $"/aktiviteter/{id}");
+        await SmallNetwork.Expect(gateway, "kurs.example", isListed: false, $"/aktiviteter/{id}");
+    }
+
     private async Task Publish(int daysAgo = 3)
     {
         network = await SmallNetwork.Start(gateway);
