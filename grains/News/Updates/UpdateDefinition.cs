@@ -129,7 +129,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
     public ImmutableArray<Statement> Rows(AppliedEvent<Update, UpdateEvent> applied) =>
         [
             Row(applied),
-            .. applied.Before.Said.Equals(applied.After.Said) ? [] : Variants(applied),
+            .. Variants(applied),
             .. UpdateLabels.Rows(applied),
             .. ExternalUpdateQueries.Rows(applied),
             .. Change(applied),
@@ -185,9 +185,16 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         return upsert with { IsWhole = true };
     }
 
+    /// <summary>Each revision has its own rows, even if only the URL of an imported post has changed.</summary>
     private static IEnumerable<Statement> Variants(AppliedEvent<Update, UpdateEvent> applied)
     {
-        if (applied.Before.Revision == applied.After.Revision)
+        var isSameRevision = applied.Before.Revision == applied.After.Revision;
+        if (isSameRevision && applied.Before.Said.Equals(applied.After.Said))
+        {
+            yield break;
+        }
+
+        if (isSameRevision)
         {
             yield return Statement.Of(
                 $"DELETE FROM update_variant WHERE update_id = {applied.Id} AND revision = {applied.After.Revision}"
