@@ -218,7 +218,13 @@ internal sealed class ItemMatcher(KnownItems known)
             where old.Hash == hash || isAlike
             orderby old.Hash == hash descending, (old.Item.Dated - at).Duration()
             select old.Item;
-        return matches.FirstOrDefault()?.Update;
+        if (matches.FirstOrDefault() is { } match)
+        {
+            return match.Update;
+        }
+
+        // A move can change the text too, for example the website's name in its last line.
+        return item.Published is { } published ? await known.RemovedWithDate(centre, published, cancellation) : null;
     }
 
     private static bool Is(string key, string kind) => key.StartsWith(kind, StringComparison.Ordinal);

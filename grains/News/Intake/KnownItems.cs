@@ -163,6 +163,37 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
         );
     }
 
+    /// <summary>An imported update with this time of publication that was withdrawn, deleted or erased; null if there is none.</summary>
+    public async Task<UpdateId?> RemovedWithDate(
+        OrganisationId centre,
+        DateTimeOffset published,
+        CancellationToken cancellation
+    )
+    {
+        // Only the first event has the source's time for a held draft, or for an update that staff have dated anew.
+        var removed = await readModel.Query(
+            $"""
+            SELECT u.id AS id, u.dated AS dated, j.type AS type, j.payload AS payload
+            FROM update_row u JOIN journal j ON j.stream = 'update/u:' || u.id AND j.version = 1
+            WHERE u.owner = {centre.Value}
+              AND EXISTS (SELECT 1 FROM imported_key k WHERE k.centre = u.owner AND k.update_id = u.id)
+              AND (u.state IN ('withdrawn', 'deleted') OR NOT EXISTS (
+                SELECT 1 FROM update_variant v
+                JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted
+                WHERE v.update_id = u.id AND v.revision = u.revision))
+            ORDER BY u.id
+            """,
+            row => (Id: new UpdateId(row.Text("id")), Published: FirstPublished(row)),
+            cancellation
+        );
+
+        // Atom has fractions of a second, and RSS has none.
+        return removed
+            .Where(it => it.Published.ToUnixTimeSeconds() == published.ToUnixTimeSeconds())
+            .Select(it => (UpdateId?)it.Id)
+            .FirstOrDefault();
+    }
+
     /// <summary>All keys of an update.</summary>
     public Task<ImmutableArray<string>> Keys(OrganisationId centre, UpdateId update, CancellationToken cancellation) =>
         readModel.Query(
@@ -250,6 +281,12 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
             Read,
             cancellation
         );
+
+    private static DateTimeOffset FirstPublished(IRow row)
+    {
+        var first = EventJson<UpdateEvent>.Read(row.Text("type"), row.Text("payload"));
+        return first is UpdateDrafted { FirstPublished: { } published } ? published : row.Time("dated");
+    }
 
     private static KnownItem Read(IRow row) =>
         new(

@@ -15,6 +15,8 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
     [InlineData(null, true, Personal, Personal)]
     [InlineData("new", true, "Takk, Gunnvor!", "Takk, Gunnvor!")]
     [InlineData("new", true, Personal, $"<p><b>{Personal}</b></p>")]
+    [InlineData("new", false, $"{Personal} Fra Gamlehuset.", $"{Personal} Fra Nyhuset.")]
+    [InlineData(null, true, Personal, "Les intervjuet med Gunnvor på nettsiden.")]
     public async Task an_erased_post_stays_away_and_none_is_doubled(
         string? newIds,
         bool isEmptyAtFirst,
@@ -44,6 +46,39 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
         await staff.Press("Les nå");
 
         await ShowsOnce("Musikk", "Flyttet");
+    }
+
+    [Theory]
+    [InlineData("withdrawn", 0, false), InlineData("erased", 0, false), InlineData("deleted draft", 0, false)]
+    [InlineData("withdrawn", 1, true), InlineData("corrected", 0, true)]
+    public async Task an_unknown_post_stays_away_only_with_the_time_of_a_removed_one(
+        string fate,
+        int daysEarlier,
+        bool isImported
+    )
+    {
+        var source = await Registered(Feed(Post("old", "old", "Veien", Personal)), held: fate == "deleted draft");
+        await Polled(source);
+        var list = $"/v1/updates?centre={Centre}";
+        var path = $"/v1/updates/{Assert.Single((await Editor.Get(list)).Items).GetProperty("id")}";
+        var correction = new { texts = ExampleItems.InBokmal("Veien", "Uten navn."), eraseEarlier = true };
+        var reply = fate switch
+        {
+            "withdrawn" => await Editor.Post($"{path}/withdraw", new { reason = "Etter ønske" }, IfMatch.Any),
+            "erased" => await Editor.Post($"{path}/redactions", new { revision = 1, reason = "Navn" }),
+            "corrected" => await Editor.Patch(path, correction, IfMatch.Any),
+            _ => await Editor.Delete(path, IfMatch.Any),
+        };
+        Assert.InRange(reply.Status, 200, 204);
+        Serve(Feed(Post("new", "new", "Håpet", Story, daysEarlier)), "/moved");
+
+        using var staff = await OpenSources();
+        staff.Shows("kan likevel komme tilbake");
+        await staff.Press("Lagre adressen", ("ny-adresse", Elsewhere.At("/moved").AbsoluteUri));
+        await staff.Press("Les nå");
+
+        await staff.Open($"/desk/{Centre}/saker");
+        Assert.Equal(isImported, staff.Text.Contains("Håpet", StringComparison.Ordinal));
     }
 
     [Fact]
