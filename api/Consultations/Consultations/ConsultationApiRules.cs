@@ -126,6 +126,15 @@ internal static class ConsultationApiRules
             """
         );
 
+    public static ApiRule ReadingAnUnsentFile =>
+        new(
+            [ConsultationOperations.GetSubmission, ConsultationOperations.GetSubmittedFile],
+            """
+            While a file that was finished at the desk waits to be sent, only the lead's editors with the permission
+            `responses.submit` can read it here. The submission then has `unsent: true`. Everybody else gets `404`.
+            """
+        );
+
     public static ApiRule Sending =>
         new(
             [ConsultationOperations.SubmitResponse, ConsultationOperations.ChangeSubmission],
@@ -133,12 +142,14 @@ internal static class ConsultationApiRules
             If you still have to send the file to the issuer, submit with `unsent: true`. The response is public at once, and
             the lead has a task to send it, which you complete with `PATCH …/submission` `{ sent: true }`.
 
-            **A file that was finished at the desk** is not public, and has no submission yet. The response keeps its
+            **A file that was finished at the desk** is not public until it is sent. The response keeps its
             `state`, has the file's hash in `fixedFile`, and gives the parties that file as `…/response/export.docx`.
 
-            - `{ sent: true }` submits that file, also after the deadline. Send `If-Match: *`. The letter keeps its date, and
-              the submission and its announcement get the time of this request.
-            - Until then, work on the response, a change of its parties, and a new `title`, `issuer` or `reference` return
+            - `{ sent: true }` submits that file, also after the deadline. The letter keeps its date, and the submission and
+              its announcement get the time of this request. Send a receipt or a reference with `sent`, or afterwards.
+            - Send the `ETag` of `GET …/submission` as `If-Match`. If that file was discarded since, you get
+              `409 submission.file_discarded`. `If-Match: *` submits whichever file is current.
+            - Until it is sent, work on the response, a change of its parties, and a new `title`, `issuer` or `reference` return
               `409 response.file_fixed`. An oral hearing can still be moved, and its file keeps the time that it has.
             - Reopening, abandoning and any redaction delete the file with its contact person.
             """

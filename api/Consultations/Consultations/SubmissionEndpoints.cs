@@ -95,7 +95,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Consultation(id).Submission(caller.ForResponses(), cancellation);
+        var outcome = await grains.Consultation(id).Submission(caller, cancellation);
         return outcome.ToResult(SubmissionResponse.From);
     }
 
@@ -104,18 +104,20 @@ internal sealed class SubmissionEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Consultation(id).SubmittedFile(caller.ForResponses(), cancellation)).ToResult(id);
+    ) => (await grains.Consultation(id).SubmittedFile(caller, cancellation)).ToResult(id);
 
     private static async Task<ApiResult<SubmissionResponse>> Change(
         ConsultationId id,
         Write<SubmissionPatch> write,
+        HttpRequest request,
         IGrainFactory grains,
         TimeProvider clock,
         CancellationToken cancellation
     )
     {
         var command = write.Command with { Expected = null };
-        var change = write.Body.ToChange(clock.GetUtcNow());
+        var sentFile = SubmissionTag.FileIn(request.Headers.IfMatch.ToString());
+        var change = write.Body.ToChange(clock.GetUtcNow()) with { SentFile = sentFile };
         var outcome = await grains
             .Consultation(id)
             .ChangeSubmission(command, write.Command.Expected, change, cancellation);
@@ -146,7 +148,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
     {
         var found = await grains.ConsultationQueries.OfFile(sha256, cancellation);
         return found.Succeeded
-            ? (await grains.Consultation(found.Value).Submission(caller.ForResponses(), cancellation)).ToResult(
+            ? (await grains.Consultation(found.Value).Submission(caller, cancellation)).ToResult(
                 SubmissionResponse.From
             )
             : found.Refusal.ToProblem();

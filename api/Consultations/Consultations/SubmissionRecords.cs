@@ -210,6 +210,10 @@ internal sealed record SubmissionResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<OrganisationId>? Speakers { get; init; }
 
+    /// <summary>True until the lead reports that it has sent the file to the issuer.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Unsent { get; init; }
+
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
@@ -235,7 +239,8 @@ internal sealed record SubmissionResponse(
             Abstainers = Giving(submission, Verdict.Abstain, Verdict.NoComment),
             LeadFinishes = submission.LeadFinishes,
             Speakers = submission.Speakers.IsEmpty ? null : submission.Speakers,
-            Tag = EntityTag.Of(submission.Revision, submission.IsFull ? "full" : null),
+            Unsent = submission.IsUnsent,
+            Tag = SubmissionTag.Of(submission),
         };
 
     private static ImmutableArray<OrganisationId> Giving(SubmissionView submission, params Verdict[] verdicts) =>

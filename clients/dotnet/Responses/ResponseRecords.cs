@@ -19,6 +19,9 @@ public sealed record Submission(
 
     /// <summary>Those who speak at an oral hearing.</summary>
     public IReadOnlyList<string>? Speakers { get; init; }
+
+    /// <summary>True while the lead has yet to send the letter, which may not be public until then.</summary>
+    public bool? Unsent { get; init; }
 }
 
 /// <summary>Only the verdicts <c>sign</c> and <c>sign-except</c> stand behind the text.</summary>

@@ -263,6 +263,8 @@ export interface Submission {
   abstainers?: string[];
   /** Those who speak at an oral hearing. */
   speakers?: string[];
+  /** True while the lead has yet to send the letter, which may not be public until then. */
+  unsent?: boolean;
   /** All that answered. Only `sign` and `sign-except` stand behind the text. */
   signatories: {
     centre: string;

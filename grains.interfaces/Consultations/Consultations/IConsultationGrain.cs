@@ -389,11 +389,11 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     [Alias("discard-file")]
     Task<Outcome<ResponseView>> DiscardFile(Command command, CancellationToken cancellation);
 
-    /// <summary>Returns the submission, or <c>submission.not_found</c>.</summary>
+    /// <summary>Returns the submission, or <c>submission.not_found</c>. The lead's editors also get a fixed file that waits to be sent.</summary>
     [Alias("submission")]
     Task<Outcome<SubmissionView>> Submission(Caller by, CancellationToken cancellation);
 
-    /// <summary>Returns the exact bytes that were submitted.</summary>
+    /// <summary>Returns the exact bytes of the <see cref="Submission"/>.</summary>
     [Alias("submitted-file")]
     Task<Outcome<ResponseFile>> SubmittedFile(Caller by, CancellationToken cancellation);
 

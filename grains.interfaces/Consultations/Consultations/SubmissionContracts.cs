@@ -253,4 +253,8 @@ public sealed partial record SubmissionView(
     /// <summary>True if the letter prints <see cref="Verdict.Abstain"/> as a no without words.</summary>
     [Id(6)]
     public bool PrintsAbstentionAsNo { get; init; }
+
+    /// <summary>True if the file is only fixed: it is not public yet, and can be replaced within one revision.</summary>
+    [Id(7)]
+    public bool IsFixedFile { get; init; }
 }

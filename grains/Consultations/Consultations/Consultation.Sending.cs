@@ -3,12 +3,20 @@ using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Consultations;
 
 /// <summary>The two ways out of a fixed file: the lead confirms that it was sent, or it is discarded.</summary>
 internal sealed partial record Consultation
 {
+    /// <summary>The caller as a reader of the submission. A key without a scope for it sees what the public sees.</summary>
+    public Caller SubmissionReader(Caller by) => by.MayReadResponses() || IsSenderOfFixedFile(by) ? by : Caller.Public;
+
+    /// <summary>A submission is public. A fixed file counts as one only for those who have to send it.</summary>
+    public Refusal? CannotReadSubmission(Caller by) =>
+        Response.Submission is not null || IsSenderOfFixedFile(by) ? null : ConsultationRefusals.NotSubmitted;
+
     /// <summary>No date refuses this, because the letter has left already.</summary>
     /// <param name="sentFile">The hash of the file that was sent; null for the current one.</param>
     /// <param name="now">The current time, which becomes that of the submission.</param>
@@ -55,6 +63,9 @@ internal sealed partial record Consultation
             Personal = [.. decision.Personal ?? [], .. ErasedTexts.Delete(stream, file.FileAndTexts())],
         };
     }
+
+    private bool IsSenderOfFixedFile(Caller by) =>
+        Response.FixedFile is not null && !by.IsOperator && by.MayEditFor(Response.Lead) && by.MaySubmitResponses();
 
     private Refusal? CannotConfirmSending(Caller by) =>
         Response.Submission is null ? Response.ForLead(by) : Response.CannotChangeSubmission(by);

@@ -170,9 +170,10 @@ internal sealed partial class ConsultationGrain
     public async Task<Outcome<SubmissionView>> Submission(Caller by, CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);
+        var state = Journal.Durable.State;
         return CannotReadSubmission(by) is { } refusal
             ? refusal
-            : await views.View(Id, Journal.Durable.State, by, cancellation);
+            : await views.View(Id, state, state.SubmissionReader(by), cancellation);
     }
 
     public async Task<Outcome<ResponseFile>> SubmittedFile(Caller by, CancellationToken cancellation)
@@ -277,9 +278,11 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     ) => outcome.Then(it => views.View(Id, it.State, by, cancellation));
 
-    private Refusal? CannotReadSubmission(Caller by) =>
-        CannotRead(by)
-        ?? (Journal.Durable.State.Response.Submission is null ? ConsultationRefusals.NotSubmitted : null);
+    private Refusal? CannotReadSubmission(Caller by)
+    {
+        var state = Journal.Durable.State;
+        return CannotRead(state.SubmissionReader(by)) ?? state.CannotReadSubmission(by);
+    }
 
     /// <summary>The findings with the passages found. Each text is scanned once.</summary>
     private async Task<ImmutableArray<FindingView>> FindingViews(

@@ -216,7 +216,7 @@ internal static class ConsultationRefusals
 
     public static Refusal FileIsFixed { get; } = new(
         RefusalKind.Conflict, "response.file_fixed",
-        "The file is finished and waits to be sent. Ask the lead to open the response again, with `POST …/response/reopen`.");
+        "The file is finished and waits to be sent. The lead reports it as `sent` with `PATCH …/submission`, or discards it with `POST …/response/reopen`.");
 
     public static Refusal FileWasDiscarded { get; } = new(
         RefusalKind.Conflict, "submission.file_discarded",

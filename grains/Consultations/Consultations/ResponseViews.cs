@@ -143,6 +143,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             LeadFinishes = consultation.Response.LeadFinishes,
             PrintsAbstentionAsNo = consultation.Response.Rules.PrintsAbstentionAsNo,
             IsUnsent = facts.IsUnsent,
+            IsFixedFile = consultation.Response.Submission is null,
             SentAt = facts.SentAt ?? submission.At,
         };
 

@@ -98,7 +98,7 @@ internal sealed class WaitingQueries(
         {
             { Update: not null } when !by.MayReadUpdates() => false,
             { Activity: not null } when !by.MayReadActivities() => false,
-            { TextKind: JointTextKind.OpEd } => by.Scopes.IsDefaultOrEmpty || by.Scopes.Contains("responses.read"),
+            { TextKind: JointTextKind.OpEd } => by.MayReadResponses(),
             _ => true,
         };
 

@@ -74,13 +74,14 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         var sections = await Task.WhenAll(
             response.Sections.Select(it => Section(request, text, it.Number, cancellation))
         );
+        var submission = (await text.Submission(request.By, cancellation)).Value;
         return new(consultation, response)
         {
             Sections = [.. sections.OfType<DiscussedSection>()],
             Amendments = await Amendments(request, text, response, cancellation),
             Changed = await ChangedSinceAnswer(request, text, cancellation),
             Findings = (await text.Findings(request.By, confirmed: false, after: 0, AtOnce, cancellation)).OrEmpty(),
-            Submission = (await text.Submission(request.By, cancellation)).Value,
+            Submission = submission is { IsFixedFile: false } ? submission : null,
             Parts = response.Allows(ResponseAction.Redact) ? await text.Parts(request.By, words: "", cancellation) : [],
             Unanswered = waiting?.Unanswered ?? [],
             Removable = await text.RemovableParties(request.By, cancellation),

@@ -152,6 +152,60 @@ public class SendingAFinishedText(RunningGateway gateway)
             Encoding.UTF8.GetString((await program.Get($"/v1/centres/{text.Lead}/waiting")).Body);
     }
 
+    [Fact]
+    public async Task only_the_leads_submitting_keys_read_an_unsent_file()
+    {
+        var text = await Staged.On(gateway, TextStage.FileFixed);
+        var path = $"{text.Api}/submission";
+        var program = await gateway.KeyFor(text.Lead, "editor", "responses.submit");
+        var unsent = (await program.Get(path)).IsStatus(200);
+        var file = (await program.Get($"{path}/file")).IsStatus(200);
+        Assert.True(unsent.Json.GetProperty("unsent").GetBoolean());
+        Client[] others =
+        [
+            gateway.Public,
+            gateway.Operator,
+            await gateway.KeyFor(text.Party, "leader"),
+            await gateway.KeyFor(text.Lead, "reader"),
+            await gateway.KeyFor(text.Lead, "editor", "responses.read", "responses.write"),
+        ];
+        foreach (var other in others)
+        {
+            (await other.Get(path)).IsProblem(404, "submission.not_found");
+            (await other.Get($"{path}/file")).IsProblem(404, "submission.not_found");
+        }
+
+        (await program.Patch(path, new { sent = true, receipt = "Takk" }, ("If-Match", unsent.Tag!))).IsStatus(200);
+
+        var sent = (await program.Get(path)).Json;
+        Assert.False(sent.TryGetProperty("unsent", out _));
+        Assert.False(sent.TryGetProperty("receipt", out _));
+        Assert.Equal(file.Body, (await gateway.Public.Get($"{path}/file")).Body);
+    }
+
+    [Fact]
+    public async Task a_program_cannot_report_a_discarded_file()
+    {
+        var text = await Staged.On(gateway, TextStage.FileFixed);
+        var path = $"{text.Api}/submission";
+        var program = await gateway.KeyFor(text.Lead, "editor");
+        var discarded = (await program.Get(path)).Tag!;
+        using var lead = await text.Open(text.Lead);
+
+        await lead.Press("Åpne teksten igjen");
+        (await program.Get(path)).IsStatus(404);
+        (await Report(discarded)).IsProblem(409, "submission.file_discarded");
+
+        await lead.Press(Finish, ("kontakt", "Åsmund Li"));
+        (await Report(discarded)).IsProblem(409, "submission.file_discarded");
+        (await Report($"W/{discarded[..^1]}-gzip\"")).IsProblem(409, "submission.file_discarded");
+
+        var current = (await program.Get(path, ("If-None-Match", discarded))).IsStatus(200);
+        (await Report(current.Tag!)).IsStatus(200);
+
+        Task<Reply> Report(string tag) => program.Patch(path, new { sent = true }, ("If-Match", tag));
+    }
+
     private sealed record Staged(RunningGateway Gateway, ConsultationId Id, string Lead, string Party)
     {
         public string Api => $"/v1/consultations/{Id}";
