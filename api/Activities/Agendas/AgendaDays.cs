@@ -55,7 +55,7 @@ internal static class AgendaDays
         builder.TakesSelection(
             rules ?? SelectionRules.Dates,
             "when items take place",
-            ("network", "Only activities have a network."),
+            ("network", "An offering belongs to the networks in its `shownIn`."),
             ("place", "What is online is near every town."),
             ("from", from),
             ("to", to)

@@ -33,6 +33,10 @@ internal static class OperationErrors
         "idempotency.mismatch",
     ];
 
+    /// <summary>The codes that many operations share, each group with the requests that can return it.</summary>
+    public static IReadOnlyList<(string Requests, string[] Codes)> Shared { get; } =
+    [("all requests", ofEvery), ("protected requests", ofProtected), ("reads", ofReads), ("writes", ofWrites)];
+
     /// <summary>All error codes of an operation, its own first.</summary>
     /// <param name="method">Its HTTP method.</param>
     /// <param name="hasIds">True if its path has ids.</param>

@@ -47,7 +47,7 @@ public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
     [Id(0)]
     public AgendaPart Part { get; init; }
 
-    /// <summary>What is selected within the days. Only activities have a network.</summary>
+    /// <summary>What is selected within the days.</summary>
     [Id(1)]
     public Selection Selection { get; init; } = Selection.All;
 

@@ -127,6 +127,19 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
         Assert.Equal("minimum length 1, maximum length 64, up to 10 items", topics.QuerySelector("small")!.TextContent);
     }
 
+    [Theory]
+    [InlineData("Keys never expire, so use new ones", "/docs/common#Idempotency-Key")]
+    [InlineData("auth.acts_for_nobody", "/docs/common#errors-of-all-requests")]
+    [InlineData("Those who are named because they dissented.", "/docs/consultations#object-SubmissionResponse")]
+    public async Task a_shared_part_is_printed_once_and_linked(string text, string link)
+    {
+        var pages = await Pages();
+        var reference = pages.Where(it => it.Key.Split('/') is ["", "docs", _]);
+
+        Assert.Equal(1, reference.Sum(it => it.Value.Body!.TextContent.AsSpan().Count(text)));
+        Assert.NotNull(pages["/docs/consultations"].QuerySelector($"#submitResponse a[href='{link}']"));
+    }
+
     [Fact]
     public async Task says_what_it_is_that_there_is_not() =>
         (await gateway.Public.Get("/docs/nothing")).IsProblem(404, "route.not_found");

@@ -23,6 +23,19 @@ internal sealed record Entry(string Method, string Path, JsonElement Described, 
     public IReadOnlyList<JsonProperty> Bodies =>
         Described.TryGetProperty("requestBody", out var body) ? ContentOf(body) : [];
 
+    /// <summary>The media types of its successful responses, which all have the same; none if they have no body.</summary>
+    public IReadOnlyList<JsonProperty> SuccessContent =>
+        Described
+            .GetProperty("responses")
+            .EnumerateObject()
+            .Where(it => it.Name[0] == '2')
+            .Select(it => ContentOf(it.Value))
+            .FirstOrDefault(it => it.Count > 0, []);
+
+    /// <summary>All media types of a body have the schema of the first; null if that has none.</summary>
+    public static JsonElement? SchemaOf(IReadOnlyList<JsonProperty> content) =>
+        content is [var first, ..] && first.Value.TryGetProperty("schema", out var schema) ? schema : null;
+
     /// <summary>The media types of a request body or a response.</summary>
     public static IReadOnlyList<JsonProperty> ContentOf(JsonElement message) =>
         message.TryGetProperty("content", out var content) ? [.. content.EnumerateObject()] : [];

@@ -16,7 +16,8 @@ internal static class DocsFrontPage
         <a href="/docs/manual"><b>Manual</b><span>Install and run the server, answer for privacy, or change the code.</span></a>
         </div>
         <p id="conventions">Public data needs no key. Other requests need <a href="/docs/manual/api/authentication">authentication</a>.
-        All operations share the <a href="/docs/manual/api/conventions">conventions</a> for errors, retries, concurrent edits and pagination.
+        All operations share the <a href="/docs/manual/api/conventions">conventions</a> for errors, retries, concurrent edits and pagination,
+        and some <a href="/docs/common">headers and error codes</a>.
         Client generators read the <a href="/openapi/v1.json">OpenAPI document</a>.</p>
         """;
 

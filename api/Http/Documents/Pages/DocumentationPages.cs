@@ -54,7 +54,12 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
             pages[address] = Page(address, title, $"<div class=\"guide\">{links.AddTo(html)}</div>", manualMenu);
         }
 
-        ReferencePage reference = new(document, examples);
+        ReferenceObjects objects = new(document, chapters);
+        FieldTable fields = new(document, objects);
+        CommonPage common = new(chapters, fields);
+        pages[CommonPage.Address] = Page(CommonPage.Address, CommonPage.Title, common.Html(), MenuOf(chapters));
+
+        ReferencePage reference = new(fields, objects, common, examples);
         foreach (var chapter in chapters)
         {
             pages[chapter.Address] = Page(chapter.Address, chapter.Name, reference.Of(chapter), MenuOf(chapters));

@@ -6,7 +6,7 @@ using System.Text.Json;
 namespace NetworkBackend.Api.Http.Documents.Pages;
 
 /// <summary>Tables of the fields of requests and responses, with types and limits.</summary>
-internal sealed class FieldTable(JsonElement document)
+internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
 {
     private static readonly (string Rule, string Says)[] limits =
     [
@@ -44,54 +44,28 @@ internal sealed class FieldTable(JsonElement document)
         return Table(rows);
     }
 
-    /// <summary>The fields of an object, with nested ones folded; empty if the schema is not an object.</summary>
+    /// <summary>The fields of an object, with links to the objects within it; empty if the schema is not an object.</summary>
     public string OfSchema(JsonElement schema)
     {
+        var plain = Plain(schema);
+        if (!plain.TryGetProperty("properties", out var properties))
+        {
+            return "";
+        }
+
+        var needed = plain.TryGetProperty("required", out var required)
+            ? required.EnumerateArray().Select(it => it.GetString()).ToHashSet()
+            : [];
         StringBuilder rows = new();
-        Members(rows, Plain(schema), "", []);
-        return rows.Length == 0 ? "" : Table(rows);
+        foreach (var member in properties.EnumerateObject().OrderByDescending(it => needed.Contains(it.Name)))
+        {
+            Row(rows, member.Name, place: null, needed.Contains(member.Name), member.Value, member.Value);
+        }
+
+        return Table(rows);
     }
 
     private static string Table(StringBuilder rows) => $"<table class=\"fields\">\n{rows}</table>\n";
-
-    private void Members(StringBuilder rows, JsonElement schema, string within, IReadOnlyList<string> open)
-    {
-        if (!schema.TryGetProperty("properties", out var properties))
-        {
-            return;
-        }
-
-        var needed = schema.TryGetProperty("required", out var required)
-            ? required.EnumerateArray().Select(it => it.GetString()).ToHashSet()
-            : [];
-        foreach (var member in properties.EnumerateObject().OrderByDescending(it => needed.Contains(it.Name)))
-        {
-            var name = $"{within}{member.Name}";
-            var list = ItemsOf(member.Value);
-            Row(rows, name, null, needed.Contains(member.Name), member.Value, member.Value);
-
-            // A recursive type is listed once.
-            var inner = list ?? member.Value;
-            if (open.Contains(NameOf(inner)))
-            {
-                continue;
-            }
-
-            StringBuilder nested = new();
-            Members(
-                nested,
-                Plain(inner),
-                $"{name}{(list is null ? "" : "[]")}.",
-                NameOf(inner) is { Length: > 0 } schemaName ? [.. open, schemaName] : open
-            );
-            if (nested.Length > 0)
-            {
-                rows.Append("<tr class=\"nested\"><td colspan=\"3\">")
-                    .Append(Layout.Folded($"Fields of {name}", Table(nested)))
-                    .Append("</td></tr>\n");
-            }
-        }
-    }
 
     private void Row(
         StringBuilder rows,
@@ -109,7 +83,7 @@ internal sealed class FieldTable(JsonElement document)
         );
     }
 
-    private static string? DescriptionOf(JsonElement element) =>
+    public static string? DescriptionOf(JsonElement element) =>
         element.TryGetProperty("description", out var description) ? description.GetString() : null;
 
     private string TypeOf(JsonElement schema)
@@ -120,7 +94,8 @@ internal sealed class FieldTable(JsonElement document)
         }
 
         var plain = Plain(schema);
-        var type = plain.TryGetProperty("type", out var types) ? TypeNames(types) : "anything";
+        var basicType = plain.TryGetProperty("type", out var types) ? TypeNames(types) : "anything";
+        var type = objects.LinkTo(schema) ?? basicType;
         var format =
             plain.TryGetProperty("format", out var form) && form.GetString() is "date" or "date-time"
                 ? $", {form}"
@@ -166,14 +141,4 @@ internal sealed class FieldTable(JsonElement document)
     /// <summary>The schema without null, and without references.</summary>
     private JsonElement Plain(JsonElement schema) =>
         schema.TryGetProperty("oneOf", out var one) ? Resolve(one.EnumerateArray().Last()) : Resolve(schema);
-
-    private static string NameOf(JsonElement schema)
-    {
-        if (schema.TryGetProperty("$ref", out var reference))
-        {
-            return reference.GetString()!;
-        }
-
-        return schema.TryGetProperty("oneOf", out var one) ? NameOf(one.EnumerateArray().Last()) : "";
-    }
 }

@@ -3,11 +3,12 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using Markdig;
+using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Http.Documents.Pages;
 
 /// <summary>The reference page for the operations of one tag.</summary>
-internal sealed class ReferencePage(JsonElement document, Examples examples)
+internal sealed class ReferencePage(FieldTable members, ReferenceObjects objects, CommonPage common, Examples examples)
 {
     private const string AboutExamples = """
         <p>In the examples, <code>$api</code> is the server's address, <code>$key</code> your API key, and <code>$etag</code> the
@@ -18,7 +19,6 @@ internal sealed class ReferencePage(JsonElement document, Examples examples)
         .UsePipeTables()
         .DisableHtml()
         .Build();
-    private readonly FieldTable members = new(document);
 
     public string Of(Chapter chapter)
     {
@@ -41,6 +41,7 @@ internal sealed class ReferencePage(JsonElement document, Examples examples)
             Write(page, entry);
         }
 
+        WriteObjects(page, chapter);
         return page.ToString();
     }
 
@@ -73,100 +74,110 @@ internal sealed class ReferencePage(JsonElement document, Examples examples)
                 .Append("</div>\n");
         }
 
-        var responses = operation.Described.GetProperty("responses");
-        page.Append(Layout.Folded("Statuses and fields of the response", Successes(responses)));
-        Problems(page, responses);
+        WriteSuccesses(page, operation);
+        WriteProblems(page, operation);
         page.Append("</div>\n</section>\n");
     }
 
-    /// <summary>The body's fields come first. Optional headers are nearly the same everywhere, so they are folded.</summary>
     private void WriteRequest(StringBuilder page, Entry operation)
     {
         if (operation.Bodies.Count > 0)
         {
-            page.Append("<h3>Body</h3>\n").Append(FieldsOf(operation.Bodies));
+            page.Append("<h3>Body</h3>\n").Append(MediaTypes(operation.Bodies));
         }
 
-        var isFolded = operation.Parameters.ToLookup(it =>
-            it.GetProperty("in").ValueEquals("header") && !FieldTable.IsRequired(it)
-        );
-        if (isFolded.Contains(false))
+        if (Entry.SchemaOf(operation.Bodies) is { } body)
         {
-            page.Append("<h3>Parameters</h3>\n").Append(members.OfParameters(isFolded[false]));
+            page.Append(members.OfSchema(body));
         }
 
-        if (isFolded.Contains(true))
+        var isCommon = operation.Parameters.ToLookup(CommonPage.IsOptionalHeader);
+        if (isCommon.Contains(false))
         {
-            page.Append(Layout.Folded("Other headers", members.OfParameters(isFolded[true])));
+            page.Append("<h3>Parameters</h3>\n").Append(members.OfParameters(isCommon[false]));
+        }
+
+        if (isCommon.Contains(true))
+        {
+            page.Append("<p>Headers: ").AppendJoin(", ", isCommon[true].Select(common.LinkToHeader)).Append(".</p>\n");
         }
     }
 
-    /// <summary>Each status that is no problem document, and then the fields, which they share.</summary>
-    private string Successes(JsonElement responses)
+    /// <summary>The body, and each status that is no problem document.</summary>
+    private void WriteSuccesses(StringBuilder page, Entry operation)
     {
-        StringBuilder statuses = new();
-        string? fields = null;
-        foreach (var status in responses.EnumerateObject())
+        if (Entry.SchemaOf(operation.SuccessContent) is { } schema && objects.LinkTo(schema) is { } link)
         {
-            var response = members.Resolve(status.Value);
-            var content = Entry.ContentOf(response);
-            if (status.Name[0] is '4' or '5' && content.Count > 0)
-            {
-                continue;
-            }
-
-            var meaning = Layout.Marked(response.GetProperty("description").GetString()!);
-            statuses.Append(CultureInfo.InvariantCulture, $"<p><b>{status.Name}</b> {meaning}</p>\n");
-            fields ??= content.Count > 0 ? FieldsOf(content) : null;
+            page.Append(CultureInfo.InvariantCulture, $"<p>Returns {link}.</p>\n");
         }
 
-        return statuses.Append(fields).ToString();
+        var statuses =
+            from status in operation.Described.GetProperty("responses").EnumerateObject()
+            let response = members.Resolve(status.Value)
+            where !IsProblem(status.Name, response)
+            select $"<p><b>{status.Name}</b> {Layout.Marked(FieldTable.DescriptionOf(response)!)}</p>\n";
+        page.Append(Layout.Folded("Statuses", string.Concat(statuses) + MediaTypes(operation.SuccessContent)));
     }
 
-    /// <summary>All media types of a body have the fields of the first. Plain JSON goes without saying.</summary>
-    private string FieldsOf(IReadOnlyList<JsonProperty> content)
+    /// <summary>The operation's own codes by status, and links to the groups of codes that it shares.</summary>
+    private void WriteProblems(StringBuilder page, Entry operation)
     {
-        var table = content[0].Value.TryGetProperty("schema", out var schema) ? members.OfSchema(schema) : "";
-        var types = string.Join(", ", content.Select(it => $"`{it.Name}`"));
-        return content is [{ Name: "application/json" }] ? table : $"<p>{Layout.Marked(types)}</p>\n{table}";
-    }
-
-    private void Problems(StringBuilder page, JsonElement responses)
-    {
-        var codes = responses
-            .EnumerateObject()
-            .Where(it => it.Name[0] is '4' or '5')
-            .Select(it => (it.Name, Response: members.Resolve(it.Value)))
-            .Where(it => it.Response.TryGetProperty("content", out _))
-            .SelectMany(status =>
-                status
-                    .Response.GetProperty("content")
-                    .GetProperty("application/problem+json")
-                    .GetProperty("examples")
-                    .EnumerateObject()
-                    .Select(code => (Status: status.Name, Code: code.Name))
-            )
-            .ToArray();
-        if (codes.Length == 0)
+        var problems = ProblemsOf(operation).ToArray();
+        var codes = problems.Select(it => it.Code).ToHashSet();
+        var shared = OperationErrors.Shared.Where(it => codes.IsSupersetOf(it.Codes)).ToArray();
+        var own = problems.ExceptBy(shared.SelectMany(it => it.Codes), it => it.Code);
+        StringBuilder errors = new();
+        foreach (var status in own.GroupBy(it => it.Status, it => CommonPage.LinkToProblem(it.Code)))
         {
-            return;
+            errors.Append(CultureInfo.InvariantCulture, $"<p><b>{status.Key}</b> {string.Join(", ", status)}</p>\n");
         }
 
-        page.Append(CultureInfo.InvariantCulture, $"<details><summary>{codes.Length} error codes</summary>\n<dl>\n");
-        foreach (var (status, code) in codes)
+        if (shared.Length > 0)
         {
-            var known = document
-                .GetProperty("components")
-                .GetProperty("examples")
-                .GetProperty(code)
-                .GetProperty("summary")
-                .GetString()!;
+            var links = shared.Select(it => CommonPage.LinkToErrors(it.Requests));
+            errors.Append("<p>Common errors: ").AppendJoin(", ", links).Append(".</p>\n");
+        }
+
+        page.Append(Layout.Folded("Errors", errors.ToString()));
+    }
+
+    private void WriteObjects(StringBuilder page, Chapter chapter)
+    {
+        var printed = objects.In(chapter).ToArray();
+        if (printed.Length > 0)
+        {
+            page.Append("<h2 id=\"objects\">Objects</h2>\n");
+        }
+
+        foreach (var (name, schema) in printed)
+        {
             page.Append(
                 CultureInfo.InvariantCulture,
-                $"<dt>{status} <a href=\"/problems/{code}\">{code}</a></dt><dd>{Layout.Marked(known)}</dd>\n"
+                $"""
+                <div class="object"><h3 id="{ReferenceObjects.AnchorOf(name)}">{name}</h3>
+                <p>{Layout.Marked(FieldTable.DescriptionOf(schema) ?? "")}</p>
+                {members.OfSchema(schema)}</div>
+
+                """
             );
         }
+    }
 
-        page.Append("</dl></details>\n");
+    private IEnumerable<(string Status, string Code)> ProblemsOf(Entry operation) =>
+        from status in operation.Described.GetProperty("responses").EnumerateObject()
+        let response = members.Resolve(status.Value)
+        where IsProblem(status.Name, response)
+        let content = response.GetProperty("content").GetProperty("application/problem+json")
+        from code in content.GetProperty("examples").EnumerateObject()
+        select (status.Name, code.Name);
+
+    private static bool IsProblem(string status, JsonElement response) =>
+        status[0] is '4' or '5' && Entry.ContentOf(response).Count > 0;
+
+    /// <summary>Plain JSON goes without saying.</summary>
+    private static string MediaTypes(IReadOnlyList<JsonProperty> content)
+    {
+        var types = string.Join(", ", content.Select(it => $"`{it.Name}`"));
+        return content is [] or [{ Name: "application/json" }] ? "" : $"<p>{Layout.Marked(types)}</p>\n";
     }
 }
