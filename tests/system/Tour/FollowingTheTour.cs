@@ -94,7 +94,8 @@ public class FollowingTheTour
     /// <summary>What a text says otherwise than it is.</summary>
     private static async Task<string> Differences(Server server, string file)
     {
-        var lines = Lines.In(file);
+        var isForIntegrators = file.Contains("/docs/api/", StringComparison.Ordinal);
+        var lines = isForIntegrators ? await new DeskKeys(server, file).Statements() : Lines.In(file);
         var printed = await Run(server, lines);
         return string.Join(
             '\n',

@@ -38,6 +38,9 @@ public sealed record Field(string Label, string Name, InputType Type, StringValu
     /// <summary>What can be chosen, for checkboxes, radio buttons and lists.</summary>
     public ImmutableArray<(string Value, string Label)> Options { get; init; } = [];
 
+    /// <summary>The explanations under checkboxes or radio buttons, by their values.</summary>
+    public ImmutableDictionary<string, string> Hints { get; init; } = [];
+
     /// <summary>True if people wrote the values of some options, which erasure must then reach.</summary>
     public bool HasWrittenOptions { get; init; }
 

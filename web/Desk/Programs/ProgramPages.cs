@@ -58,14 +58,17 @@ internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) 
 
     private async Task<DeskResponse> Issue(DeskRequest request, CancellationToken cancellation)
     {
-        var purpose = ProgramPurpose.For(request.At).FirstOrDefault(it => it.Value == request.Text("formal"));
-        if (purpose is null)
+        var purposes = ProgramPurpose.For(request.At).Where(it => request.Form["formal"].Contains(it.Value));
+        var scopes = ProgramPurpose.ScopesOf(purposes);
+
+        // A key without scopes would have all the permissions of its role.
+        if (scopes.IsEmpty)
         {
             return await List(request.With(request.At.Words.ChoosePurpose), cancellation);
         }
 
         var label = request.Line("navn", KeyRequestLimits.Label);
-        KeyRequest key = new(label, request.Organisation, Role.Editor, Person: null, purpose.Scopes, Expires: null);
+        KeyRequest key = new(label, request.Organisation, Role.Editor, Person: null, scopes, Expires: null);
         var issued = await grains.ApiKey(request.Made<KeyId>("key")).Issue(request.Command(), key, cancellation);
         return await Show(request, issued, cancellation);
     }

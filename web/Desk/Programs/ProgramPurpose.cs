@@ -9,11 +9,13 @@ namespace NetworkBackend.Web.Desk.Programs;
 /// <summary>What a leader wants a program to do, and the narrowest scopes for that.</summary>
 /// <param name="Value">Its value in the form.</param>
 /// <param name="Name">Its text.</param>
+/// <param name="Rights">What the program can then do, in plain words.</param>
 /// <param name="Guide">The page of the integrators' manual to begin with.</param>
 /// <param name="Scopes">The scopes of its key, which has the role of an editor.</param>
 internal sealed record ProgramPurpose(
     string Value,
     Func<DeskWords, string> Name,
+    Func<DeskWords, string> Rights,
     string Guide,
     params ImmutableArray<string> Scopes
 )
@@ -21,38 +23,94 @@ internal sealed record ProgramPurpose(
     private static readonly ProgramPurpose offerings = new(
         "tilbud",
         words => words.ToKeepOfferings,
+        words => words.RightsToOfferings,
         "offerings",
         "offerings.write"
     );
 
-    private static readonly ImmutableArray<ProgramPurpose> all =
+    public static ImmutableArray<ProgramPurpose> All { get; } =
     [
         new(
             "nettsted",
             words => words.ToSendPosts,
+            words => words.RightsToPosts,
             "mirror",
             "updates.write",
             "updates.publish",
             "pictures.write",
             "files.write"
         ),
-        new("endringer", words => words.ToHearOfChanges, "webhooks", "webhooks.read", "webhooks.write"),
+        new(
+            "invitasjoner",
+            words => words.ToAnswerInvitations,
+            words => words.RightsToInvitations,
+            "quickstart",
+            "consents.write",
+            "notices.read"
+        ),
+        new(
+            "svar",
+            words => words.ToWorkOnResponses,
+            words => words.RightsToResponses,
+            "consultations",
+            "consultations.write",
+            "responses.read",
+            "responses.write",
+            "responses.submit",
+            "notices.read"
+        ),
         new(
             "aktiviteter",
-            words => $"{words.ToKeepActivities} ({words.AlsoCoversNews})",
+            words => words.ToKeepActivities,
+            words => words.RightsToActivities,
             "activities",
             "activities.write",
             "updates.publish",
             "pictures.write"
         ),
         offerings,
-        new("pamelding", words => words.ToRegisterPeople, "activities", "registrations.write"),
-        new("deltakere", words => words.ToReadParticipants, "activities", "registrations.write", "registrations.read"),
+        new(
+            "pamelding",
+            words => words.ToRegisterPeople,
+            words => words.RightsToOwnRegistrations,
+            "activities",
+            "registrations.write"
+        ),
+        new(
+            "deltakere",
+            words => words.ToReadParticipants,
+            words => words.RightsToParticipants,
+            "activities",
+            "registrations.write",
+            "registrations.read"
+        ),
+        new(
+            "endringer",
+            words => words.ToHearOfChanges,
+            words => words.RightsToWebhooks,
+            "webhooks",
+            "webhooks.read",
+            "webhooks.write"
+        ),
     ];
 
-    public static ImmutableArray<ProgramPurpose> For(DeskContext at) => at.IsCentre ? all : all.Remove(offerings);
+    public static ImmutableArray<ProgramPurpose> For(DeskContext at) => at.IsCentre ? All : All.Remove(offerings);
 
-    /// <summary>The purpose with exactly the permissions of a key; null for other keys, which were issued through the API.</summary>
-    public static ProgramPurpose? Of(KeyRequest key) =>
-        all.FirstOrDefault(it => key.Role == Role.Editor && it.Scopes.ToHashSet().SetEquals(key.Scopes));
+    public static ImmutableArray<string> ScopesOf(IEnumerable<ProgramPurpose> purposes) =>
+        [.. purposes.SelectMany(it => it.Scopes).Distinct()];
+
+    /// <summary>The purposes that add up to exactly the permissions of a key; none for other keys, which were issued through the API.</summary>
+    public static ImmutableArray<ProgramPurpose> Of(KeyRequest key)
+    {
+        var scopes = key.Scopes.ToHashSet();
+        var granted = All.Where(it => scopes.IsSupersetOf(it.Scopes)).ToArray();
+        if (key.Role != Role.Editor || !scopes.SetEquals(ScopesOf(granted)))
+        {
+            return [];
+        }
+
+        return [.. granted.Where(it => !granted.Any(it.IsPartOf))];
+    }
+
+    private bool IsPartOf(ProgramPurpose other) => Scopes.ToHashSet().IsProperSubsetOf(other.Scopes);
 }

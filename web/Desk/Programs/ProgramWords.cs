@@ -19,7 +19,10 @@ internal static class ProgramWords
             "Navn på programmet (ikke på en person)",
             "Namn på programmet (ikkje på ein person)",
             "Name of the program (not of a person)"];
-        public string PurposeOfProgram => words["Hva skal det gjøre?", "Kva skal det gjere?", "What will it do?"];
+        public string PurposeOfProgram => words[
+            "Hva skal det gjøre? Du kan velge flere.",
+            "Kva skal det gjere? Du kan velje fleire.",
+            "What will it do? You can choose several."];
         public string ChoosePurpose => words[
             "Velg hva programmet skal gjøre.",
             "Vel kva programmet skal gjere.",
@@ -36,10 +39,14 @@ internal static class ProgramWords
             "Legge inn og endre aktiviteter",
             "Leggje inn og endre aktivitetar",
             "Add and change activities"];
-        public string AlsoCoversNews => words[
-            "kan også lese utkast, og publisere og slette saker",
-            "kan òg lese utkast, og publisere og slette saker",
-            "can also read drafts, and publish and erase updates"];
+        public string ToAnswerInvitations => words[
+            "Svare på invitasjoner til felles saker",
+            "Svare på invitasjonar til felles saker",
+            "Answer invitations to joint updates"];
+        public string ToWorkOnResponses => words[
+            "Skrive og sende høringssvar",
+            "Skrive og sende høyringssvar",
+            "Write and send consultation responses"];
         public string ToKeepOfferings => words[
             "Legge inn og endre faste tilbud",
             "Leggje inn og endre faste tilbod",
@@ -49,6 +56,38 @@ internal static class ProgramWords
             "Melde på folk, og se hvem som deltar",
             "Melde på folk, og sjå kven som deltek",
             "Sign people up, and see who takes part"];
+        public string RightsToPosts => words[
+            "Kan lese utkast, invitere andre, og publisere, rette og slette saker, bilder og filer.",
+            "Kan lese utkast, invitere andre, og publisere, rette og slette saker, bilete og filer.",
+            "Can read drafts, invite others, and publish, correct and erase updates, pictures and files."];
+        public string RightsToInvitations => words[
+            "Kan se oppgavene deres, og si ja eller nei til at dere står bak saker fra andre.",
+            "Kan sjå oppgåvene dykkar, og seie ja eller nei til at de står bak saker frå andre.",
+            "Can see your tasks, and say yes or no to co-publishing updates from others."];
+        public string RightsToResponses => words[
+            "Kan legge inn høringer, se oppgavene deres, og lese, skrive, publisere og slette felles tekster. Kan ikke signere. Det gjør en leder her.",
+            "Kan leggje inn høyringar, sjå oppgåvene dykkar, og lese, skrive, publisere og slette felles tekstar. Kan ikkje signere. Det gjer ein leiar her.",
+            "Can add consultations, see your tasks, and read, write, publish and erase joint texts. Cannot sign. A leader does that here."];
+        public string RightsToActivities => words[
+            "Kan publisere og avlyse aktiviteter, og si ja til å arrangere med andre. Kan også lese utkast, og publisere og slette saker.",
+            "Kan publisere og avlyse aktivitetar, og seie ja til å arrangere med andre. Kan òg lese utkast, og publisere og slette saker.",
+            "Can publish and cancel activities, and agree to organise with others. Can also read drafts, and publish and erase updates."];
+        public string RightsToOfferings => words[
+            "Kan publisere og avslutte tilbud, og avlyse enkelte dager.",
+            "Kan publisere og avslutte tilbod, og avlyse enkelte dagar.",
+            "Can publish and end offerings, and cancel single dates."];
+        public string RightsToOwnRegistrations => words[
+            "Kan rette og slette påmeldingene det selv har lagt inn. Ser ingen andre deltakere.",
+            "Kan rette og slette påmeldingane det sjølv har lagt inn. Ser ingen andre deltakarar.",
+            "Can correct and erase the sign-ups that it has made. Sees no other participants."];
+        public string RightsToParticipants => words[
+            "Kan se, rette og slette alle påmeldinger hos dere. Hvem som deltar, er helseopplysninger.",
+            "Kan sjå, rette og slette alle påmeldingar hos dykk. Kven som deltek, er helseopplysningar.",
+            "Can see, correct and erase all your sign-ups. Taking part is health information."];
+        public string RightsToWebhooks => words[
+            "Kan få beskjed når noe blir publisert, rettet eller fjernet her, og velge hvor beskjedene skal gå.",
+            "Kan få melding når noko blir publisert, retta eller fjerna her, og velje kvar meldingane skal gå.",
+            "Can be told when something is published, corrected or removed here, and choose where the messages go."];
         public string MakeKey => words["Lag nøkkel", "Lag nøkkel", "Make a key"];
         public string ShowingNeedsNoKey => words[
             "Vis saker herfra på nettstedet deres, uten nøkkel",
@@ -107,7 +146,7 @@ internal static class ProgramWords
 
         public string PermissionsOf(KeyRequest key) => ProgramPurpose.Of(key) switch
         {
-            { } purpose => purpose.Name(words),
+            { IsEmpty: false } purposes => string.Join(". ", purposes.Select(it => it.Name(words))),
             _ when key.Scopes.IsEmpty => words.MayDo(key.Role),
             _ => $"{words["Rettigheter", "Rettar", "Permissions"]}: {string.Join(", ", key.Scopes)}",
         };

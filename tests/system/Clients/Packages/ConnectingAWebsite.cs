@@ -132,22 +132,6 @@ public class ConnectingAWebsite(Sandbox sandbox)
     {
         var centre = $"/v1/centres/{organisation}";
         await sandbox.Operator.Put(centre, new { kind = "local", name = organisation }, ("If-None-Match", "*"));
-        var person = (await sandbox.Operator.Post("/v1/persons", new { name = "Leder" })).Text("id");
-        await sandbox.Operator.Put($"{centre}/staff/{person}", new { role = "leader" });
-        var link = await sandbox.Operator.Post(
-            "/v1/keys",
-            new
-            {
-                label = "link",
-                organisation,
-                person,
-                role = "leader",
-                purpose = "sign-in-link",
-            }
-        );
-        Visitor leader = new(Server);
-        await leader.Open($"/logg-inn?kode={link.Text("key")}");
-        await leader.Press("Logg inn");
-        return leader;
+        return await Tour.DeskKeys.SignInLeader(sandbox.Operator, organisation);
     }
 }

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
+using NetworkBackend.Tests.Tour;
 
 namespace NetworkBackend.Tests.Clients.Packages;
 
@@ -26,6 +27,12 @@ public sealed partial class FollowingTheGuide(Sandbox sandbox) : IDisposable
             "-ec",
             $"{setup}declare -p packages version API_URL KBT_KEY SAGATUN_KEY"
         );
+
+        DeskKeys desk = new(sandbox.Server, "docs/api/clients.md");
+        foreach (var key in variables.Split('"').Where(it => it.StartsWith("rbs_", StringComparison.Ordinal)))
+        {
+            variables = variables.Replace(key, await desk.Like(key), StringComparison.Ordinal);
+        }
 
         // NuGet would keep an earlier build of the same version. Everything else comes from the caches that the build has filled.
         variables += $$"""

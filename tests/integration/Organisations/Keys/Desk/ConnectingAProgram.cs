@@ -13,6 +13,8 @@ public class ConnectingAProgram(RunningGateway gateway)
     [InlineData("nettsted", "files.write pictures.write updates.publish updates.write")]
     [InlineData("endringer", "webhooks.read webhooks.write")]
     [InlineData("aktiviteter", "activities.write pictures.write updates.publish")]
+    [InlineData("invitasjoner", "consents.write notices.read")]
+    [InlineData("svar", "consultations.write notices.read responses.read responses.submit responses.write")]
     [InlineData("tilbud", "offerings.write")]
     [InlineData("pamelding", "registrations.write")]
     [InlineData("deltakere", "registrations.read registrations.write")]
@@ -29,6 +31,37 @@ public class ConnectingAProgram(RunningGateway gateway)
         Assert.DoesNotContain(program.Key!, leader.Page.Body!.InnerHtml, StringComparison.Ordinal);
         Assert.Equal(purpose == "deltakere", leader.Text.Contains("Kan lese deltakerlister", StringComparison.Ordinal));
         await new ProgramJobs(gateway, program, centre).Do(purpose);
+    }
+
+    [Fact]
+    public async Task a_key_with_several_purposes_has_their_scopes_and_is_listed_with_their_names()
+    {
+        using var leader = await Leader(await gateway.Centre());
+        Assert.Empty(leader.Page.QuerySelectorAll("[name=formal]:checked"));
+        leader.Shows("Kan ikke signere");
+        string[] purposes = ["invitasjoner", "pamelding", "deltakere", "verdicts.write"];
+
+        await leader.Press("Lag nøkkel", ("navn", "Medlemssystem"), ("formal", purposes));
+
+        var program = await TakeKey(leader);
+        var key = await program.Get("/v1/keys/current");
+        Assert.Equal("editor", key.Text("role"));
+        Assert.Equal(
+            ["consents.write", "notices.read", "registrations.read", "registrations.write"],
+            key.Json.GetProperty("permissions").EnumerateArray().Select(it => it.GetString()).Order()
+        );
+        leader.Shows("Svare på invitasjoner til felles saker. Melde på folk, og se hvem som deltar.");
+    }
+
+    [Fact]
+    public async Task a_key_with_a_scope_beyond_its_purposes_is_listed_with_its_scopes()
+    {
+        var centre = await gateway.Centre();
+        await gateway.KeyFor(centre, "editor", "offerings.write", "centres.write");
+
+        using var leader = await Leader(centre);
+
+        leader.Shows("centres.write");
     }
 
     [Fact]
@@ -77,11 +110,11 @@ public class ConnectingAProgram(RunningGateway gateway)
         }
     }
 
-    [Fact]
-    public async Task issues_nothing_without_a_purpose()
+    [Theory, InlineData(null), InlineData("ukjent")]
+    public async Task issues_nothing_without_a_purpose(string? purpose)
     {
         using var leader = await Leader(await gateway.Centre());
-        await leader.Press("Lag nøkkel", ("navn", "Nettsted"));
+        await leader.Press("Lag nøkkel", ("navn", "Nettsted"), ("formal", purpose));
 
         Assert.Equal((422, "Nettsted"), (leader.Status, Typist.ValueOf(leader, "navn")));
         Assert.Empty(leader.Page.QuerySelectorAll(".tasks h2"));

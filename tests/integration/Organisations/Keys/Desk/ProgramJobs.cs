@@ -1,4 +1,5 @@
 using System.Text.Json;
+using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Files;
 using NetworkBackend.Tests.Gateway.Conventions;
 using NetworkBackend.Tests.Gateway.Running;
@@ -26,6 +27,8 @@ internal sealed class ProgramJobs(RunningGateway gateway, Client program, string
         purpose switch
         {
             "nettsted" => SendPosts(),
+            "invitasjoner" => AnswerInvitations(),
+            "svar" => LeadAResponse(),
             "endringer" => HearOfChanges(),
             "aktiviteter" => KeepActivities(),
             "tilbud" => KeepOfferings(),
@@ -51,6 +54,57 @@ internal sealed class ProgramJobs(RunningGateway gateway, Client program, string
         await Send("PUT", $"{posts}/1", new { texts, eraseEarlier = true });
         Assert.Single((await Send("GET", posts)).Items);
         await Send("DELETE", $"{posts}/1");
+    }
+
+    private async Task AnswerInvitations()
+    {
+        var draft = new
+        {
+            owner = await gateway.Centre(),
+            texts,
+            inviteCentres = new[] { owner },
+        };
+        var id = (await gateway.Operator.Post("/v1/updates", draft)).IsStatus(201).Text("id");
+        var tasks = await Send("GET", $"/v1/centres/{owner}/waiting");
+        Assert.Contains(id, $"{tasks.Json}", StringComparison.Ordinal);
+        await Send("GET", $"/v1/updates/{id}");
+        await Send("POST", $"/v1/updates/{id}/consents/{owner}", new { answer = "accept" });
+    }
+
+    private async Task LeadAResponse()
+    {
+        var consultation = await Create(
+            "/v1/consultations",
+            new
+            {
+                owner,
+                title = gateway.Name("Ny lov"),
+                issuer = "Departementet",
+                deadline = "2099-03-01T23:59",
+            }
+        );
+        var sections = new[] { new { title = "Svar", text = "Vi støtter forslaget." } };
+        string[] centres = [await gateway.Centre()];
+        await Send(
+            "POST",
+            $"{consultation}/response",
+            new
+            {
+                lead = owner,
+                centres,
+                leadFinishes = true,
+                sections,
+            }
+        );
+        (await program.Put($"{consultation}/response/verdicts/{owner}", new { verdict = "sign" })).IsStatus(403);
+
+        using var leader = await Visitor.For(gateway, owner, "leader");
+        await leader.Open($"/desk/{owner}/svar/{consultation.Split('/')[^1]}");
+        await leader.Press("Gi svar", ("svar", "Sign"));
+
+        await Send("GET", $"/v1/centres/{owner}/waiting");
+        await Send("POST", $"{consultation}/response/submit", new { channel = "E-post" });
+        await Send("PATCH", $"{consultation}/submission", new { reference = "27/1" });
     }
 
     private async Task HearOfChanges()
