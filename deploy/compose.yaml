@@ -6,6 +6,8 @@ x-hardened: &hardened
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
+  # Docker's default driver never rotates its logs.
+  logging: { driver: local }
 
 x-program: &program
   <<: *hardened
