@@ -135,6 +135,9 @@ internal static class Gateway
         app.UseMiddleware<ReadYourWritesMiddleware>();
 
         app.MapHealth(connects);
+        app.Lifetime.ApplicationStarted.Register(() =>
+            app.Services.GetRequiredService<TroubleWatch>().StartMeasuring(app.Lifetime.ApplicationStopping)
+        );
         if (!whole)
         {
             return;

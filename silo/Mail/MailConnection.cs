@@ -20,6 +20,8 @@ internal sealed class MailConnection(MailServer server) : IMailConnection
 
     private MailClient? _client;
 
+    public Task Probe(CancellationToken cancellation) => Open(cancellation);
+
     public async Task Send(MailMessage message, CancellationToken cancellation)
     {
         if (!MailboxAddress.TryParse(message.Address, out var to))

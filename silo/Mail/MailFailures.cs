@@ -33,7 +33,10 @@ internal static partial class MailFailures
                 _ => $"the connection to the mail server failed: {Answer(e.Message)}",
             },
             e
-        );
+        )
+        {
+            IsOfConnection = true,
+        };
 
     /// <summary>The reason why a message was not accepted. Before the recipient is named, it concerns all messages.</summary>
     public static MailException OfMessage(Exception e) =>

@@ -46,6 +46,14 @@ internal sealed class DatabaseProbe(IDatabase database, MaintenanceMetrics upkee
         {
             Backups = await BackupNote.State(database, clock.GetUtcNow(), cancellation),
             BackupShortfall = await BackupShortfall.Read(database, cancellation),
+            FirstEvent = await FirstEvent(cancellation),
         };
+    }
+
+    private async Task<DateTimeOffset?> FirstEvent(CancellationToken cancellation)
+    {
+        var query = Statement.Of($"SELECT at FROM journal ORDER BY position LIMIT 1");
+        var times = await database.Read(query, row => row.TimeOrNull("at"), cancellation);
+        return times.FirstOrDefault();
     }
 }

@@ -3,6 +3,7 @@ using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Site.Outages;
+using NetworkBackend.Monitoring;
 
 namespace NetworkBackend.Api.Health;
 
@@ -39,6 +40,18 @@ internal static class HealthEndpoints
             "getReady",
             "Checks that the instance can serve requests. Returns 503 if not, or if it is shutting down."
         );
+        Describe(
+            group.MapMethods("/overall", Endpoints.Read, Overall),
+            "getOverallHealth",
+            "Returns 503 for trouble with the database, disk, clock, backups, erasures or e-mail. Cached for a minute."
+        );
+    }
+
+    /// <summary>For uptime services. It needs no key, so it never says what is wrong.</summary>
+    private static async Task<IResult> Overall(TroubleWatch watch, CancellationToken cancellation)
+    {
+        var troubles = await watch.Read().WaitAsync(cancellation);
+        return troubles.Any(it => it.IsUrgent()) ? GatewayProblems.Unavailable : Status("healthy");
     }
 
     /// <summary>
@@ -115,5 +128,5 @@ internal static class HealthEndpoints
 }
 
 /// <summary>The state of an instance.</summary>
-/// <param name="Status"><c>live</c>; <c>ready</c>; or <c>degraded</c> while it reaches no data, and shows the centres' doors from its copy.</param>
+/// <param name="Status"><c>live</c>; <c>ready</c>; <c>healthy</c>; or <c>degraded</c> while it reaches no data, and shows the doors from its copy.</param>
 internal sealed record HealthResponse(string Status);

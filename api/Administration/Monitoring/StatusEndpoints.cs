@@ -2,6 +2,7 @@ using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Callers;
+using NetworkBackend.Web.Desk.Operation;
 
 namespace NetworkBackend.Api.Monitoring;
 
@@ -15,10 +16,11 @@ internal sealed class StatusEndpoints : IEndpoints
     private static async Task<ApiResult<StatusResponse>> Get(
         Caller caller,
         IGrainFactory grains,
+        ProxyFaults proxyFaults,
         CancellationToken cancellation
     )
     {
         var outcome = await grains.StatusQueries.Read(caller, cancellation);
-        return outcome.Succeeded ? StatusResponse.From(outcome.Value) : outcome.Refusal.ToProblem();
+        return outcome.Succeeded ? StatusResponse.From(outcome.Value, proxyFaults) : outcome.Refusal.ToProblem();
     }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Monitoring;
+using NetworkBackend.Web.Desk.Operation;
 
 namespace NetworkBackend.Api.Monitoring;
 
@@ -76,6 +77,11 @@ internal sealed record ClockResponse(bool Doubted, DateTimeOffset LastTrusted);
 /// <param name="Overdue">True if a night has passed without removing it.</param>
 internal sealed record ErasureBacklogResponse(long Waiting, DateTimeOffset? Oldest, bool Overdue);
 
+/// <summary>Something that needs the operator's attention.</summary>
+/// <param name="Kind">What is wrong.</param>
+/// <param name="Urgent">True if it makes <c>/health/overall</c> fail.</param>
+internal sealed record TroubleResponse(TroubleKind Kind, bool Urgent);
+
 /// <summary>The state of the installation.</summary>
 /// <param name="Silos">The silos, by address. One that is dead stays for a day, or until another starts at its address.</param>
 /// <param name="Grains">The grains in memory, the most frequent type first.</param>
@@ -86,6 +92,7 @@ internal sealed record ErasureBacklogResponse(long Waiting, DateTimeOffset? Olde
 /// <param name="Erasures">Erasures that wait for the night; null on SQLite, and if the database is not available.</param>
 /// <param name="Disk">The disk.</param>
 /// <param name="Clock">The clock; null if the database is not available.</param>
+/// <param name="Troubles">What needs the operator's attention; empty if all is well.</param>
 internal sealed record StatusResponse(
     ImmutableArray<SiloResponse> Silos,
     ImmutableArray<GrainCountResponse> Grains,
@@ -95,14 +102,15 @@ internal sealed record StatusResponse(
     BackupResponse? Backup,
     ErasureBacklogResponse? Erasures,
     DiskResponse Disk,
-    ClockResponse? Clock
+    ClockResponse? Clock,
+    ImmutableArray<TroubleResponse> Troubles
 ) : ISensitive
 {
-    public static StatusResponse From(InstallationStatus status)
+    public static StatusResponse From(InstallationStatus status, ProxyFaults proxyFaults)
     {
         var facts = status.Database;
         var disk = status.Disk.State;
-        if (disk == DiskState.Sufficient && facts?.BackupShortfall > 0)
+        if (disk == DiskState.Sufficient && status.Troubles.Contains(TroubleKind.BackupsLackRoom))
         {
             disk = DiskState.Low;
         }
@@ -129,7 +137,8 @@ internal sealed record StatusResponse(
                 ? new(erasures.Waiting, erasures.Oldest, erasures.IsOverdue)
                 : null,
             Disk: new(disk, status.Disk.Free),
-            Clock: status.Clock is { } clock ? new(clock.IsDoubted, clock.LastTrusted) : null
+            Clock: status.Clock is { } clock ? new(clock.IsDoubted, clock.LastTrusted) : null,
+            Troubles: [.. proxyFaults.AddTo(status.Troubles).Select(it => new TroubleResponse(it, it.IsUrgent()))]
         );
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
 
@@ -10,4 +11,8 @@ public interface IStatusQueries : IGrainWithStringKey
     /// <summary>Asks all parts at once, and waits two seconds at most. A part that fails or hangs is reported as such. Only for operators.</summary>
     [Alias("read")]
     Task<Outcome<InstallationStatus>> Read(Caller by, CancellationToken cancellation);
+
+    /// <summary>The troubles of the status without their details, for health checks and metrics.</summary>
+    [Alias("troubles")]
+    Task<ImmutableArray<TroubleKind>> Troubles(CancellationToken cancellation);
 }

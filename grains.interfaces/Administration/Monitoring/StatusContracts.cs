@@ -40,13 +40,13 @@ public enum MailState
     /// <summary>No mail server is configured.</summary>
     Off,
 
-    /// <summary>The mail server accepted the last message, or there was none to send.</summary>
+    /// <summary>The mail server accepted the last message, or a connection and its sign-in.</summary>
     Working,
 
     /// <summary>The mail server accepts nothing.</summary>
     Failing,
 
-    /// <summary>The silo that sends e-mail did not respond in time.</summary>
+    /// <summary>The mail server has not answered yet, or the silo that sends e-mail did not respond in time.</summary>
     Unknown,
 }
 
@@ -110,6 +110,10 @@ public sealed partial record DatabaseFacts(
     /// <summary>The bytes that the disk with the backups lacked for those to come, at the last backup.</summary>
     [Id(1)]
     public long BackupShortfall { get; init; }
+
+    /// <summary>When the first event was recorded; null if there is none.</summary>
+    [Id(2)]
+    public DateTimeOffset? FirstEvent { get; init; }
 }
 
 /// <summary>The state of the installation. It has no secrets, no ids and nothing about people.</summary>
@@ -146,4 +150,8 @@ public sealed partial record InstallationStatus(
     /// <summary>The lists and pages of hearings that cannot be read. Also empty if their silo did not respond in time.</summary>
     [Id(3)]
     public ImmutableArray<HearingFailure> HearingFailures { get; init; } = [];
+
+    /// <summary>What needs the operator's attention. The other members have the details.</summary>
+    [Id(4)]
+    public ImmutableArray<TroubleKind> Troubles { get; init; } = [];
 }

@@ -12,7 +12,11 @@ public interface IMailerGrain : IGrainWithStringKey
     [Alias("look-now")]
     Task LookNow(CancellationToken cancellation);
 
-    /// <summary>Returns why no e-mail is sent; null if the mail server accepted the last message, or nothing was sent since the start.</summary>
+    /// <summary>Returns why no e-mail is sent; null if no failure is known.</summary>
     [Alias("trouble")]
     Task<MailServerTrouble?> Trouble(CancellationToken cancellation);
+
+    /// <summary>Returns true if the last attempt to connect and sign in to the mail server succeeded; false before the first.</summary>
+    [Alias("has-connected")]
+    Task<bool> HasConnected(CancellationToken cancellation);
 }

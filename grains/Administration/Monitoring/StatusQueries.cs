@@ -20,7 +20,8 @@ internal sealed class StatusQueries(
     IDatabaseProbe database,
     IMailSender post,
     StatusProbes probes,
-    ClockWatch clock,
+    ClockWatch clockWatch,
+    TimeProvider clock,
     LastRestore restore,
     HearingLists hearingLists
 ) : Grain, IStatusQueries
@@ -32,14 +33,22 @@ internal sealed class StatusQueries(
             return StatusRefusals.NotAnOperator;
         }
 
+        return await Collect(cancellation);
+    }
+
+    public async Task<ImmutableArray<TroubleKind>> Troubles(CancellationToken cancellation) =>
+        (await Collect(cancellation)).Troubles;
+
+    private async Task<InstallationStatus> Collect(CancellationToken cancellation)
+    {
         var askedSilos = census.Take(cancellation);
         var askedDatabase = probes.Ask(database.Read, cancellation);
-        var askedClock = probes.Ask(clock.Status, cancellation);
+        var askedClock = probes.Ask(clockWatch.Status, cancellation);
         var askedMailer = Mail(cancellation);
         var askedHearings = HearingFailures(cancellation);
         var (silos, grains) = await askedSilos;
         var (mail, trouble) = await askedMailer;
-        return new InstallationStatus(
+        InstallationStatus status = new(
             silos,
             grains,
             database.Engine,
@@ -54,6 +63,7 @@ internal sealed class StatusQueries(
             LastRestore = restore.Lost,
             HearingFailures = await askedHearings,
         };
+        return status with { Troubles = TroubleRules.Find(status, clock.GetUtcNow()) };
     }
 
     private async Task<ImmutableArray<HearingFailure>> HearingFailures(CancellationToken cancellation)
@@ -74,11 +84,19 @@ internal sealed class StatusQueries(
             return (MailState.Off, null);
         }
 
-        return await probes.Ask(GrainFactory.Mailer.Trouble, cancellation) switch
+        var (hasResponded, mail) = await probes.Ask(AskMailer, cancellation);
+        return hasResponded ? mail : (MailState.Unknown, null);
+    }
+
+    private async Task<(MailState, MailServerTrouble?)> AskMailer(CancellationToken cancellation)
+    {
+        var mailer = GrainFactory.Mailer;
+        if (await mailer.Trouble(cancellation) is { } trouble)
         {
-            (HasResponded: false, _) => (MailState.Unknown, null),
-            (_, { } trouble) => (MailState.Failing, trouble),
-            _ => (MailState.Working, null),
-        };
+            return (MailState.Failing, trouble);
+        }
+
+        var hasConnected = await mailer.HasConnected(cancellation);
+        return (hasConnected ? MailState.Working : MailState.Unknown, null);
     }
 }

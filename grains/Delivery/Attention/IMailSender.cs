@@ -16,6 +16,10 @@ internal interface IMailSender
 /// <summary>A connection to the mail server, for several messages after each other. Disposing it ends the connection.</summary>
 internal interface IMailConnection : IAsyncDisposable
 {
+    /// <summary>Connects and signs in, without sending a message.</summary>
+    /// <exception cref="MailException">The server cannot be reached, or refused the sign-in.</exception>
+    Task Probe(CancellationToken cancellation);
+
     /// <summary>Submits a message to the mail server.</summary>
     /// <exception cref="MailException">The server did not accept it.</exception>
     Task Send(MailMessage message, CancellationToken cancellation);
@@ -48,6 +52,9 @@ internal sealed class MailException(MailFault fault, string message, Exception? 
     : Exception(message, cause)
 {
     public MailFault Fault => fault;
+
+    /// <summary>True if connecting or signing in failed, so that a probe can tell when the failure is over.</summary>
+    public bool IsOfConnection { get; init; }
 }
 
 /// <summary>Used if no mail server is configured.</summary>

@@ -12,6 +12,7 @@ internal sealed partial class MailDelivery(
     MailQueue queue,
     MailWriters writers,
     IMailSender post,
+    MailServerProbe probe,
     TimeProvider clock,
     ClockWatch clockWatch,
     ILogger<MailDelivery> log
@@ -39,7 +40,7 @@ internal sealed partial class MailDelivery(
     private int _refusals;
     private volatile bool _isEnding;
 
-    /// <summary>Why no e-mail is sent; null if the mail server accepted the last message.</summary>
+    /// <summary>Why the mail server refuses messages; null if it accepted the last one. The probe knows of failed connections.</summary>
     public MailServerTrouble? Trouble { get; private set; }
 
     /// <summary>A pause that ends too far ahead was set by a wrong clock.</summary>
@@ -157,6 +158,7 @@ internal sealed partial class MailDelivery(
             _failures = 0;
             _refusals = 0;
             Trouble = null;
+            probe.NoteSuccess();
             _failedSinceLastArrival.Clear();
             written = composed;
             _arrived[key] = written;
@@ -195,7 +197,7 @@ internal sealed partial class MailDelivery(
                 if (!IsPaused)
                 {
                     _resumes = now + MailSchedule.AfterFailures(++_failures);
-                    Trouble = new(Trouble?.Since ?? now, e.Message);
+                    NoteTrouble(e, now);
                     ServerFailed(e.Message, _resumes);
                 }
 
@@ -209,7 +211,7 @@ internal sealed partial class MailDelivery(
                     && _failedSinceLastArrival.Count >= ManyRecipients
                 )
                 {
-                    Trouble = new(Trouble?.Since ?? now, e.Message);
+                    NoteTrouble(e, now);
                 }
 
                 if (++_refusals >= TooMany)
@@ -223,6 +225,18 @@ internal sealed partial class MailDelivery(
                 await queue.GiveUp(mail, written.WhenSettled, CancellationToken.None);
                 GivenUp(e.Message);
                 return;
+        }
+    }
+
+    private void NoteTrouble(MailException failure, DateTimeOffset now)
+    {
+        if (failure.IsOfConnection)
+        {
+            probe.NoteFailure(failure.Message);
+        }
+        else
+        {
+            Trouble = new(Trouble?.Since ?? now, failure.Message);
         }
     }
 

@@ -7,6 +7,7 @@ namespace NetworkBackend.Attention;
 internal sealed class Mailer(
     MailWriters writers,
     MailDelivery delivery,
+    MailServerProbe probe,
     MailMetrics metrics,
     IMailSender post,
     TimeProvider clock
@@ -30,7 +31,10 @@ internal sealed class Mailer(
         return Task.CompletedTask;
     }
 
-    public Task<MailServerTrouble?> Trouble(CancellationToken cancellation) => Task.FromResult(delivery.Trouble);
+    public Task<MailServerTrouble?> Trouble(CancellationToken cancellation) =>
+        Task.FromResult(probe.Trouble ?? delivery.Trouble);
+
+    public Task<bool> HasConnected(CancellationToken cancellation) => Task.FromResult(probe.HasConnected);
 
     /// <summary>Lets the mail server answer for what it has, so that nobody gets a message again after a restart.</summary>
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
@@ -46,6 +50,7 @@ internal sealed class Mailer(
             _isAsked = false;
             if (post.IsOpen)
             {
+                probe.RunIfDue();
                 await writers.Queue(cancellation);
                 await Wait(delivery.Run(), patience, cancellation);
                 await metrics.Measure(cancellation);

@@ -14,6 +14,11 @@ internal sealed class RecordingPost : IMailSender
     /// <summary>Addresses whose messages are refused, and what that means.</summary>
     public ConcurrentDictionary<string, MailFault> Refused { get; } = new();
 
+    /// <summary>True while no connection succeeds.</summary>
+    public bool IsDown { get; set; }
+
+    public int Probes { get; private set; }
+
     public bool IsOpen { get; init; } = true;
 
     public string Site => "https://network.example";
@@ -22,8 +27,16 @@ internal sealed class RecordingPost : IMailSender
 
     private sealed class Connection(RecordingPost post) : IMailConnection
     {
+        public Task Probe(CancellationToken cancellation)
+        {
+            post.Probes++;
+            ThrowIfDown();
+            return Task.CompletedTask;
+        }
+
         public Task Send(MailMessage message, CancellationToken cancellation)
         {
+            ThrowIfDown();
             post.Tried.Enqueue(message.Address);
             if (post.Refused.TryGetValue(message.Address, out var fault))
             {
@@ -35,5 +48,13 @@ internal sealed class RecordingPost : IMailSender
         }
 
         public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+
+        private void ThrowIfDown()
+        {
+            if (post.IsDown)
+            {
+                throw new MailException(MailFault.Server, "down") { IsOfConnection = true };
+            }
+        }
     }
 }

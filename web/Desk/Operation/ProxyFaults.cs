@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using NetworkBackend.Monitoring;
 
 namespace NetworkBackend.Web.Desk.Operation;
 
@@ -25,6 +26,10 @@ internal sealed class ProxyFaults(TimeProvider clock) : ISingleton
     private readonly ConcurrentDictionary<ProxyFault, DateTimeOffset> _noted = [];
 
     public ImmutableArray<ProxyFault> Recent => [.. _noted.Keys.Where(IsRecent).Order()];
+
+    /// <summary>Completes a silo's list of troubles with what only this gateway knows.</summary>
+    public ImmutableArray<TroubleKind> AddTo(ImmutableArray<TroubleKind> troubles) =>
+        Recent.IsEmpty ? troubles : troubles.Add(TroubleKind.ProxyMisconfigured);
 
     /// <summary>Returns true if the fault is new.</summary>
     public bool Note(ProxyFault fault)

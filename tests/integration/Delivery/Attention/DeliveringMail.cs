@@ -1,9 +1,11 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using NetworkBackend.Activities;
+using NetworkBackend.Api.Health;
 using NetworkBackend.Attention;
 using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
+using NetworkBackend.Monitoring;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Storage;
@@ -284,6 +286,38 @@ public class DeliveringMail
         }
 
         Assert.InRange(hours, 5 * 24, 9 * 24);
+    }
+
+    [Fact]
+    public async Task an_unreachable_mail_server_is_a_trouble_from_the_start_until_a_message_or_probe_succeeds()
+    {
+        post.IsDown = true;
+        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite, Noon);
+        await using var silo = await Begin(database);
+        using TroubleWatch watch = new(silo.Grains, new(clock), clock);
+        await Round(silo);
+        Assert.Contains(TroubleKind.MailFailing, await watch.Read());
+
+        // A message does not wait for the next probe, and the list is cached for a minute.
+        post.IsDown = false;
+        await SignUp(silo, Ola);
+        await Round(silo);
+        Assert.Single(post.Sent);
+        Assert.Contains(TroubleKind.MailFailing, await watch.Read());
+        clock.Now += TimeSpan.FromMinutes(1);
+        Assert.DoesNotContain(TroubleKind.MailFailing, await watch.Read());
+
+        post.IsDown = true;
+        await SignUp(silo, Eva);
+        await Round(silo);
+        Assert.NotNull(await silo.Grains.Mailer.Trouble(none));
+
+        // No message arrives, so only a probe can find that the mail server is back.
+        post.IsDown = false;
+        post.Refused[Eva] = MailFault.Refused;
+        clock.Now += TimeSpan.FromMinutes(2);
+        await Round(silo);
+        Assert.Null(await silo.Grains.Mailer.Trouble(none));
     }
 
     private async Task OfferToEva(SiloHost silo, MailFault fault)

@@ -55,6 +55,7 @@ public class ComparingWithTheTable(RunningGateway gateway)
         );
         (await gateway.Public.Get("/health/live")).IsStatus(200);
         (await gateway.Public.Get("/health/ready")).IsStatus(200);
+        (await gateway.Public.Get("/health/overall")).IsStatus(200);
         Assert.Empty(
             gateway.Description.Operations.Select(it => it.Name).Except(gateway.Description.Succeeded).Except(ofHubs)
         );

@@ -30,6 +30,25 @@ public class SendingMail
     }
 
     [Fact]
+    public async Task a_probe_finds_a_wrong_password_and_sends_nothing()
+    {
+        using MockMailServer server = new()
+        {
+            Extensions = ["here", "AUTH PLAIN"],
+            Answer = line => line.StartsWith("AUTH", StringComparison.Ordinal) ? "535 5.7.8 no" : null,
+        };
+        await using var anonymous = Of(server).Connect();
+        await using var withPassword = Of(server, "kari:wrong@").Connect();
+
+        await anonymous.Probe(default);
+        var failure = await Assert.ThrowsAsync<MailException>(() => withPassword.Probe(default));
+
+        Assert.True(failure.IsOfConnection);
+        Assert.Contains("refused the sign-in", failure.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain(server.Heard, it => it.StartsWith("MAIL", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task hands_over_a_message_with_norwegian_letters()
     {
         using MockMailServer server = new();

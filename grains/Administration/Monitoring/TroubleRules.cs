@@ -1,0 +1,35 @@
+using System.Collections.Immutable;
+
+namespace NetworkBackend.Monitoring;
+
+/// <summary>Decides what counts as trouble, for the operator's page, the API, the health check and the metrics.</summary>
+internal static class TroubleRules
+{
+    private static readonly TimeSpan timeForFirstBackup = TimeSpan.FromDays(2);
+
+    public static ImmutableArray<TroubleKind> Find(InstallationStatus status, DateTimeOffset now)
+    {
+        var database = status.Database;
+        var hasNoBackup = database?.Backups == BackupState.Missing;
+        var age = now - (database?.FirstEvent ?? now);
+
+        // A first event from a wrong clock must not keep the installation new until that time has come.
+        var isNew = age.Duration() <= timeForFirstBackup;
+        (TroubleKind Kind, bool Applies)[] rules =
+        [
+            (TroubleKind.DatabaseUnavailable, database is null),
+            (TroubleKind.DiskFull, status.Disk.State == DiskState.Full),
+            (TroubleKind.DiskLow, status.Disk.State == DiskState.Low),
+            (TroubleKind.ClockDoubted, status.Clock is { IsDoubted: true }),
+            (TroubleKind.BackupMissing, hasNoBackup && !isNew),
+            (TroubleKind.BackupOld, database?.Backups == BackupState.Old),
+            (TroubleKind.BackupsLackRoom, database?.BackupShortfall > 0),
+            (TroubleKind.ErasureOverdue, database?.Erasures is { IsOverdue: true }),
+            (TroubleKind.MailFailing, status.Mail == MailState.Failing),
+            (TroubleKind.FirstBackupPending, hasNoBackup && isNew),
+            (TroubleKind.SiloLost, status.Silos.Any(it => it.State is SiloState.Dead or SiloState.Unresponsive)),
+            (TroubleKind.HearingsUnread, !status.HearingFailures.IsEmpty),
+        ];
+        return [.. rules.Where(it => it.Applies).Select(it => it.Kind)];
+    }
+}

@@ -1,0 +1,69 @@
+using Microsoft.Extensions.Logging;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Attention;
+
+/// <summary>Connects to the mail server after a start or a failed connection, and again until that succeeds.</summary>
+/// <remarks>Messages never wait for it. Only the <see cref="Mailer"/> and its deliveries call it, so it needs no lock.</remarks>
+internal sealed partial class MailServerProbe(IMailSender post, TimeProvider clock, ILogger<MailServerProbe> log)
+    : ISingleton
+{
+    private static readonly TimeSpan timeout = TimeSpan.FromMinutes(1);
+
+    private Task _attempt = Task.CompletedTask;
+    private DateTimeOffset _nextAttempt;
+    private int _failures;
+
+    public bool HasConnected { get; private set; }
+
+    /// <summary>Why the last connection failed; null if it succeeded, or there was none.</summary>
+    public MailServerTrouble? Trouble { get; private set; }
+
+    /// <summary>Starts an attempt in the background, if one is due.</summary>
+    public void RunIfDue()
+    {
+        // An attempt that is too far ahead was planned by a wrong clock.
+        var wait = _nextAttempt - clock.GetUtcNow();
+        var isDue = wait <= TimeSpan.Zero || wait > ClockWatch.Tolerance;
+        if (isDue && !HasConnected && _attempt.IsCompleted)
+        {
+            _attempt = Attempt();
+        }
+    }
+
+    public void NoteSuccess()
+    {
+        HasConnected = true;
+        Trouble = null;
+        _failures = 0;
+    }
+
+    public void NoteFailure(string reason)
+    {
+        var now = clock.Now();
+        HasConnected = false;
+        Trouble = new(Trouble?.Since ?? now, reason);
+        _failures++;
+        _nextAttempt = now + MailSchedule.AfterFailures(_failures);
+    }
+
+    private async Task Attempt()
+    {
+        using CancellationTokenSource limit = new(timeout, clock);
+        await using var connection = post.Connect();
+        try
+        {
+            await connection.Probe(limit.Token);
+            NoteSuccess();
+        }
+        catch (MailException e)
+        {
+            NoteFailure(e.Message);
+            NotConnected(e.Message, _nextAttempt);
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "No e-mail is sent: {Reason}. It is tried again at {Next:u}")]
+    private partial void NotConnected(string reason, DateTimeOffset next);
+}
