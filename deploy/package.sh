@@ -1,33 +1,41 @@
 #!/usr/bin/env bash
-# Builds packages to install without this repository: two archives and a .NET tool package, or the two API clients.
+# Builds packages to install without this repository: a Debian package, two archives and a .NET tool package, or the two API clients.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$root/deploy/program.sh"
 
 usage() {
   cat <<'TEXT'
-bash deploy/package.sh [--clients] [--to artifacts/packages]
+bash deploy/package.sh [--deb | --clients] [--to artifacts/packages]
 
+  --deb      builds only the Debian package
   --clients  builds the API clients for npm and NuGet instead of the server; this needs Node (docs/api/clients.md)
   --to       the folder for the packages
 
-Creates network-backend-{version}.tar.gz, with the server, the demo network, the documentation, the systemd units and examples for nginx and Caddy, and
-network-backend.{version}.nupkg for `dotnet tool install`. Both need only the ASP.NET Core 10 runtime. How to install
-them: docs/operate/install.md
+Creates these files, which need only the ASP.NET Core 10 runtime (docs/operate/install.md):
 
-Also creates network-backend-{version}-linux-x64.tar.gz: the same archive, compiled ahead so that it starts sooner.
+  network-backend_{version}_amd64.deb         the Debian package; left out if this machine lacks dpkg-deb
+  network-backend-{version}.tar.gz            the server, the demo network, the manual, the systemd units, and examples for proxies
+  network-backend-{version}-linux-x64.tar.gz  the same archive, compiled ahead so that it starts sooner
+  network-backend.{version}.nupkg             for `dotnet tool install`
 TEXT
 }
 
-to="$root/artifacts/packages" clients=false
+to="$root/artifacts/packages" clients=false only_deb=false
 while [ $# -gt 0 ]; do
   case "$1" in
     --help) usage; exit 0 ;;
     --clients) clients=true; shift ;;
+    --deb) only_deb=true; shift ;;
     --to) need_value "$@"; to=$2; shift 2 ;;
     *) refuse_option "$1" ;;
   esac
 done
+
+if $only_deb; then
+  if $clients; then echo "Choose one of --deb and --clients." >&2; exit 2; fi
+  command -v dpkg-deb >/dev/null || { echo "The Debian package needs dpkg-deb. Build it on Debian or Ubuntu." >&2; exit 1; }
+fi
 
 need_sdk
 mkdir -p "$to"
@@ -72,7 +80,7 @@ package_clients() {
 add_scripts() {
   mkdir -p "$1/deploy"
   cp "$root"/deploy/{run,backup,restore,migrate,export-centre,cluster,secrets,compose-backup,program}.sh "$1/deploy/"
-  cp -r "$root"/deploy/{cluster,compose.yaml,kubernetes,observability,postgres,proxy} "$1/deploy/"
+  cp -r "$root"/deploy/{cluster,compose.yaml,kubernetes,observability,postgres,proxy,systemd} "$1/deploy/"
   cat >>"$1/deploy/program.sh" <<'BUILT'
 
 # The archive contains the built server, so the runtime is enough.
@@ -97,7 +105,7 @@ add_manual() {
     -e 's|\[([^]]+)\]\([^)]+\.cs\)|\1|g'
   )
   cp -r "$root/docs" "$root/LICENSE" "$root/SECURITY.md" "$1/"
-  printf '# Recovery network backend %s\n\nBegin with [Install](docs/operate/install.md), or with the [contents](docs/README.md) of the manual.\n' "$2" >"$1/README.md"
+  printf '# Recovery network backend %s\n\nBegin with [Install](docs/operate/install.md), with [Install from the archive](deploy/systemd/README.md), or with the [contents](docs/README.md) of the manual.\n' "$2" >"$1/README.md"
   for page in contributing.md performance.md; do
     rm "$1/docs/$page"
     # A link to the page becomes text that says where it is.
@@ -107,12 +115,11 @@ add_manual() {
   find "$1/docs" -name '*.md' -exec sed -i -E "${edits[@]}" {} +
 }
 
-# Archives unpack to the same folder, so the manual's commands fit each: make_archive NAME [OPTION OF PUBLISH …]
-make_archive() {
-  local archive="$work/$1.tar.gz" folder="$work/$name"
-  shift
+# Fills $folder with the server and all that comes with it: assemble [OPTION OF PUBLISH …]
+assemble() {
+  rm -rf "$folder"
   sdk publish "$root/api/api.csproj" -o "$folder" "$@"
-  cp "$root"/deploy/systemd/* "$root"/deploy/proxy/* "$root/deploy/export-centre.sh" "$folder/"
+  cp "$root"/deploy/systemd/*.{service,timer,conf,sh} "$root"/deploy/proxy/* "$root/deploy/export-centre.sh" "$folder/"
   bash "$root/deploy/notices.sh" "$folder/NetworkBackend.Api.deps.json" "$folder/licences"
   mkdir "$folder/clients"
   copy_typescript_client "$folder/clients/typescript"
@@ -128,8 +135,17 @@ fi
 exec dotnet "$(dirname "$(readlink -f "$0")")/NetworkBackend.Api.dll" "$@"
 START
   chmod 755 "$folder/network-backend"
-  tar -C "$work" --owner=0 --group=0 --sort=name -czf "$archive" "$name"
-  rm -rf "$folder"
+}
+
+assemble_for_x64() { assemble -r linux-x64 --self-contained false -p:PublishReadyToRun=true; }
+
+# Archives unpack to the same folder, so the manual's commands fit each: make_archive NAME
+make_archive() { tar -C "$work" --owner=0 --group=0 --sort=name -czf "$work/$1.tar.gz" "$name"; }
+
+make_deb() {
+  bash "$root/deploy/debian/build.sh" "$folder" "$version" "$work"
+  mv -f "$work"/*.deb "$to/"
+  echo "Debian package    $to/network-backend_${version}_amd64.deb"
 }
 
 if $clients; then
@@ -137,12 +153,23 @@ if $clients; then
   exit
 fi
 
-echo "Building the packages (five to ten minutes on two cores) …"
 version=$(dotnet msbuild "$root/api/api.csproj" -getProperty:Version)
 name="network-backend-$version"
+folder="$work/$name"
+if $only_deb; then
+  echo "Building the Debian package (a few minutes) …"
+  assemble_for_x64
+  make_deb
+  exit
+fi
+
+echo "Building the packages (five to ten minutes on two cores) …"
+assemble
 make_archive "$name"
 sdk pack "$root/api/api.csproj" -p:IsTool=true -p:WithNotices=true -o "$work/tool"
-make_archive "$name-linux-x64" -r linux-x64 --self-contained false -p:PublishReadyToRun=true
+assemble_for_x64
+make_archive "$name-linux-x64"
+if command -v dpkg-deb >/dev/null; then make_deb; fi
 
 # Each file appears completely or not at all.
 mv -f "$work"/*.tar.gz "$to/"

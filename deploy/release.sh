@@ -48,10 +48,8 @@ dotnet test tests/system --nologo --filter 'FullyQualifiedName~CompilingEarlierS
 golden=(dotnet test tests/system --nologo --filter 'FullyQualifiedName~Tests.Releases&Size!=long')
 NETWORK_TEST_WRITE=1 "${golden[@]}"
 "${golden[@]}" --no-build
-# The manual installs the newest release, also while the next one is being written.
-sed -i -E "s/(network-backend[:-])[0-9]+\.[0-9]+\.[0-9]+/\1$version/g" docs/operate/install.md
 sed -i '/^This version is not released yet\./,+1d' docs/releases.md
-git add "tests/Releases/$version" docs/operate/install.md docs/releases.md
+git add "tests/Releases/$version" docs/releases.md
 git diff --cached --quiet || git commit -q -m "Release $version"
 commit=$(git rev-parse HEAD)
 tag_earlier

@@ -4,16 +4,19 @@ using NetworkBackend.Tests.Start;
 namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>
-/// A Debian with a running systemd, PostgreSQL and nginx, in a container with a network of its own. The server is in <c>/opt/network-backend</c>, as after
-/// unpacking the archive. What is changed in it is in memory and gone afterwards.
+/// Debian 13 with a running systemd, PostgreSQL, nginx and Caddy, in a container with a network of its own. Changes in it are in memory and gone
+/// afterwards.
 /// </summary>
 public sealed class DebianMachine : IAsyncLifetime
 {
-    private const string Release = "bookworm";
+    private const string Release = "trixie";
     private const string Packages =
-        "systemd,systemd-sysv,dbus,libicu72,ca-certificates,openssl,curl,postgresql,nginx-light";
-    private static readonly TimeSpan patience = TimeSpan.FromMinutes(2);
+        "systemd,systemd-sysv,dbus,libicu76,tzdata,ca-certificates,openssl,curl,postgresql,nginx-light,caddy";
+    private static readonly TimeSpan patience = TimeSpan.FromMinutes(5);
     private static readonly string root = Path.Combine(Repository.Root, "artifacts", $"debian-{Release}");
+
+    // The host's variables, such as TMPDIR, name folders that the container lacks.
+    private static readonly string[] cleanShell = ["env", "-i", "PATH=/usr/sbin:/usr/bin", "HOME=/root", "bash", "-ec"];
 
     // Its input closes when this process is gone, and then the container stops.
     private const string Guard = """
@@ -27,6 +30,9 @@ public sealed class DebianMachine : IAsyncLifetime
 
     private System.Diagnostics.Process? guard;
     private string first = "";
+
+    /// <summary>The folder with the previous release's program, which is <c>/mnt/previous</c> in the container; null if there is none.</summary>
+    public static string? Previous => Environment.GetEnvironmentVariable("NETWORK_TEST_PREVIOUS");
 
     /// <summary>True if this machine can run one.</summary>
     public static bool IsPossible =>
@@ -56,6 +62,7 @@ public sealed class DebianMachine : IAsyncLifetime
         var dotnet = Path.GetFullPath(
             Path.Combine(System.Runtime.InteropServices.RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", "..")
         );
+        string[] previousBinding = Previous is null ? [] : [$"--bind-ro={Previous}:/mnt/previous"];
         guard = System.Diagnostics.Process.Start(
             new ProcessStartInfo(
                 "/bin/sh",
@@ -71,10 +78,11 @@ public sealed class DebianMachine : IAsyncLifetime
                     "--volatile=overlay",
                     "--console=pipe",
                     $"--directory={root}",
-                    $"--machine=network-{Environment.ProcessId}",
+                    $"--machine=network-{Guid.NewGuid():N}",
                     $"--bind-ro={dotnet}:/usr/share/dotnet",
-                    $"--bind-ro={Path.GetDirectoryName(Server.Program)}:/opt/program",
-                    $"--bind-ro={DeploymentFile.Root}:/opt/deploy",
+                    $"--bind-ro={Path.GetDirectoryName(Server.Program)}:/mnt/program",
+                    $"--bind-ro={DeploymentFile.Root}:/mnt/deploy",
+                    .. previousBinding,
                 ]
             )
             {
@@ -101,13 +109,19 @@ public sealed class DebianMachine : IAsyncLifetime
         await Waiting.Until(async () =>
             (await Run("systemctl is-system-running")).Said.Trim() is "running" or "degraded"
         );
-        await Do(
-            """
-            ln -s /usr/share/dotnet/dotnet /usr/bin/dotnet
-            mkdir /opt/network-backend && ln -s /opt/program/* /opt/deploy/systemd/* /opt/deploy/proxy/* /opt/network-backend/
-            """
-        );
+
+        // Both proxies want port 80, so each test starts the one that it needs.
+        await Do("ln -s /usr/share/dotnet/dotnet /usr/bin/dotnet && systemctl stop nginx caddy");
     }
+
+    /// <summary>Fills a folder as unpacking the archive does.</summary>
+    public Task Unpack(string program = "/mnt/program", string folder = "/opt/network-backend") =>
+        Do($"mkdir {folder} && ln -s {program}/* /mnt/deploy/systemd/* /mnt/deploy/proxy/* {folder}/");
+
+    public Task WaitUntilReady() =>
+        Do(
+            "for i in $(seq 240); do curl -sf http://127.0.0.1:8080/health/ready && exit; sleep 0.5; done; journalctl -u network-backend; exit 1"
+        );
 
     public async Task DisposeAsync()
     {
@@ -132,7 +146,7 @@ public sealed class DebianMachine : IAsyncLifetime
 
     /// <summary>The same for a script that may fail.</summary>
     public Task<(int Code, string Said)> Run(string script, string typed = "") =>
-        Ended("nsenter", ["--target", first, "--all", "--wd", "bash", "-ec", script], typed, patience);
+        Ended("nsenter", ["--target", first, "--all", "--wd", .. cleanShell, script], typed, patience);
 
     private static async Task Succeed(string program, string[] arguments, TimeSpan patience)
     {

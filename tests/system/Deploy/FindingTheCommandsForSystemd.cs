@@ -4,6 +4,21 @@ namespace NetworkBackend.Tests.Deploy;
 public class FindingTheCommandsForSystemd
 {
     [Fact]
+    public void the_package_needs_at_most_eight_commands_until_the_first_sign_in()
+    {
+        Assert.Matches(@"(?s)\.deb.*Caddyfile.*--sign-in-link$", PackageManual.UntilFirstSignIn);
+        Assert.InRange(PackageManual.UntilFirstSignIn.Split(["\n", "&&", ";"], StringSplitOptions.None).Length, 1, 8);
+    }
+
+    [Fact]
+    public void finds_the_upgrade_rollback_and_restore_of_the_package()
+    {
+        Assert.Contains("apt-get install", PackageManual.Upgrade, StringComparison.Ordinal);
+        Assert.Matches("--allow-downgrades.*\n.*--restore-from", PackageManual.Rollback);
+        Assert.Contains("--restore-from", PackageManual.Restore, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void finds_the_installation_from_the_settings_to_the_start()
     {
         Assert.StartsWith(

@@ -1,12 +1,10 @@
 namespace NetworkBackend.Tests.Deploy;
 
-/// <summary>The commands of docs/operate/install.md and docs/operate/backup.md, under a real systemd and behind a real nginx.</summary>
+/// <summary>The commands of deploy/systemd/README.md, under a real systemd and behind a real nginx.</summary>
 [Trait("Size", "long")]
+[Collection(nameof(DebianMachine))]
 public sealed class InstallingUnderSystemd : IAsyncLifetime
 {
-    private const string Ready =
-        "for i in $(seq 300); do curl -sf http://127.0.0.1:8080/health/ready && exit; sleep 0.2; done; journalctl -u network-backend; exit 1";
-
     // Each test installs on a machine of its own.
     private readonly DebianMachine machine = new();
 
@@ -17,8 +15,9 @@ public sealed class InstallingUnderSystemd : IAsyncLifetime
     [DebianFact]
     public async Task reaches_the_first_sign_in_and_a_restorable_backup_on_sqlite()
     {
+        await machine.Unpack();
         await machine.Do(SystemdManual.Installation);
-        await machine.Do(Ready);
+        await machine.WaitUntilReady();
 
         var link = await machine.Do($"host=nettverk.example.org\n{SystemdManual.FirstSignIn}");
         Assert.StartsWith("https://nettverk.example.org/logg-inn?kode=rbs_", link, StringComparison.Ordinal);
@@ -26,15 +25,16 @@ public sealed class InstallingUnderSystemd : IAsyncLifetime
         await machine.Do("mv /var/lib/network-backend/operator.key /root/");
         await machine.Do(SystemdManual.FirstBackup);
         await machine.Do(SystemdManual.Restore);
-        await machine.Do(Ready);
+        await machine.WaitUntilReady();
     }
 
     [DebianFact]
     public async Task serves_returns_after_a_crash_restores_a_backup_and_keeps_private_links_out_of_the_log()
     {
+        await machine.Unpack();
         var steps = SystemdManual.InstallationOnPostgres.Replace("…", "hemmelig", StringComparison.Ordinal);
         await machine.Do(steps, "hemmelig\nhemmelig\n");
-        await machine.Do(Ready);
+        await machine.WaitUntilReady();
         Assert.StartsWith(
             "rbs_",
             await machine.Do("cat /var/lib/network-backend/operator.key"),
@@ -43,7 +43,7 @@ public sealed class InstallingUnderSystemd : IAsyncLifetime
 
         await machine.Do("kill -KILL $(systemctl show -P MainPID network-backend)");
         await machine.Do("while [ $(systemctl show -P NRestarts network-backend) = 0 ]; do sleep 0.1; done");
-        await machine.Do(Ready);
+        await machine.WaitUntilReady();
 
         await machine.Do(
             "systemctl start network-backend-backup && test -f /var/lib/network-backend-backups/*/database.dump"
@@ -54,7 +54,7 @@ public sealed class InstallingUnderSystemd : IAsyncLifetime
             StringComparison.Ordinal
         );
         await machine.Do(SystemdManual.RestoreOnPostgres);
-        await machine.Do(Ready);
+        await machine.WaitUntilReady();
         await machine.Do("sh /opt/network-backend/as-service.sh --verify");
 
         await BehindNginx();

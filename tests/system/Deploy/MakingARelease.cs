@@ -44,7 +44,6 @@ public sealed class MakingARelease
                 ("deploy/compose.yaml", "image: network-backend:0.2.0\n"),
                 ("deploy/kubernetes/silos.yaml", "image: network-backend:0.2.0\n"),
                 ("clients/typescript/package.json", """{ "version": "0.2.0" }"""),
-                ("docs/operate/install.md", "network-backend:0.1.0 network-backend-0.1.0.tar.gz\n"),
                 ("docs/releases.md", notes),
                 ("tests/Releases/0.1.0/data", "then"),
                 ("bin/dotnet", "#!/bin/sh\nmkdir -p tests/Releases/0.2.0 && echo now >tests/Releases/0.2.0/data\n"),
@@ -87,13 +86,6 @@ public sealed class MakingARelease
             ],
             it => Assert.Contains("0.3.0", File.ReadAllText(Path.Combine(folder, it)), StringComparison.Ordinal)
         );
-        foreach (var commit in new[] { "v0.2.0", "HEAD" })
-        {
-            Assert.Equal(
-                "0 network-backend:0.2.0 network-backend-0.2.0.tar.gz",
-                await Run("git", "show", $"{commit}:docs/operate/install.md")
-            );
-        }
 
         await Run("git", "tag", "-d", "v0.2.0");
         Assert.StartsWith(
@@ -199,6 +191,12 @@ public sealed class MakingARelease
             "-r linux-x64 .*PublishReadyToRun=true",
             await Run("tar", "-xzOf", "network-backend-0.2.0-linux-x64.tar.gz", Options)
         );
+        if (File.Exists("/usr/bin/dpkg-deb"))
+        {
+            var contents = await Run("dpkg-deb", "--contents", "network-backend_0.2.0_amd64.deb");
+            Assert.Contains("./usr/bin/network-backend-admin", contents, StringComparison.Ordinal);
+            Assert.DoesNotMatch(@" \./(etc|var)/", contents);
+        }
     }
 
     [Fact]

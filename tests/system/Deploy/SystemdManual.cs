@@ -2,29 +2,37 @@ using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Deploy;
 
-/// <summary>The commands for systemd, as the manual has them.</summary>
+/// <summary>The commands for the archive under systemd, as the manual has them.</summary>
 internal static class SystemdManual
 {
+    private const string Archive = "../../deploy/systemd/README.md";
+
     /// <summary>The numbered steps, without unpacking the archive, which <see cref="InstallingAPackage"/> does.</summary>
-    public static string Installation => Commands("install.md", "## systemd");
+    public static string Installation => Commands(Archive, "## Install");
 
     /// <summary>The same steps, with those for PostgreSQL in place of the loop that selects SQLite.</summary>
     public static string InstallationOnPostgres =>
-        string.Join(
-            '\n',
-            Installation.Split("\nfor unit ")[0],
-            Commands("postgresql.md", "## Install"),
-            Commands("postgresql.md", "### On the same machine"),
-            Installation.Split("\ndone\n")[1]
+        string.Join('\n', Installation.Split("\nfor unit ")[0], PostgresSetup, Installation.Split("\ndone\n")[1]);
+
+    public static string PostgresSetup =>
+        $"{Commands("postgresql.md", "## Install")}\n{Commands("postgresql.md", "### On the same machine")}";
+
+    public static string FirstSignIn => Commands(Archive, "## First sign-in");
+
+    public static string FirstBackup =>
+        PackageManual.FirstBackup.Replace(
+            "network-backend-admin",
+            "sh /opt/network-backend/as-service.sh",
+            StringComparison.Ordinal
         );
 
-    public static string FirstSignIn => Commands("install.md", "## First sign-in");
+    public static string Restore => FirstBlock(Archive, "## Restore");
 
-    public static string FirstBackup => Commands("install.md", "## First backup");
+    public static string NewDatabase => FirstBlock("postgresql.md", "## Restore");
 
-    public static string Restore => FirstBlock("backup.md", "## Restore");
+    public static string RestoreOnPostgres => $"{NewDatabase}\n{Restore}";
 
-    public static string RestoreOnPostgres => $"{FirstBlock("postgresql.md", "## Restore")}\n{Restore}";
+    public static string ReturnFromPackage => FirstBlock(Archive, "## Return from the Debian package");
 
     /// <summary>The first indented block below a heading of a page in docs/operate.</summary>
     public static string FirstBlock(string page, string heading) =>

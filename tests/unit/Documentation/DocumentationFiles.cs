@@ -23,6 +23,7 @@ public partial class DocumentationFiles
         .GetFiles(Path.Combine(Repository.Root, "docs"), "*.md", SearchOption.AllDirectories)
         .Append(Path.Combine(Repository.Root, "CONTRIBUTING.md"))
         .Append(Path.Combine(Repository.Root, "README.md"))
+        .Append(Path.Combine(Repository.Root, "deploy", "systemd", "README.md"))
         .ToDictionary(it => it, File.ReadAllText);
 
     [Fact]

@@ -1,0 +1,141 @@
+#!/bin/bash
+# The Debian package's command network-backend-admin.
+set -euo pipefail
+data=/var/lib/network-backend
+backups=/var/lib/network-backend-backups
+settings=/etc/network-backend/environment
+
+usage() {
+  cat <<TEXT
+network-backend-admin COMMAND [OPTION …]
+
+  --sign-in-link         prints a link that signs the operator in once; asks for the key if operator.key is gone
+  --restore-from BACKUP  stops the server, sets its data aside, restores the backup, and starts the server
+  --try-restore BACKUP   checks that the backup can be restored, while the server runs
+  --verify               checks the event log
+
+BACKUP is a folder in $backups, or that folder itself for the newest backup.
+The server's commands --backup-to, --prepare, --replace-journal-key, --move-to, --take-back and --version also work.
+They run with the user, data and secrets of the service. To make a nightly backup now: systemctl start network-backend-backup
+TEXT
+}
+
+fail() { echo "$1" >&2; exit 1; }
+
+as_service() { sh /opt/network-backend/as-service.sh "$@"; }
+
+# Prints a setting that has no spaces. The file has systemd's syntax, so a shell must not run it: setting NAME [DEFAULT]
+setting() {
+  local value=''
+  if [ -e "$settings" ]; then value=$(sed -nE "s/^\s*$1\s*=//p" "$settings" | tail -n 1 | tr -d "\"'[:space:]"); fi
+  echo "${value:-${2:-}}"
+}
+
+local_address() {
+  local scheme=http host
+  [ -z "$(setting NETWORK_TLS_CERTIFICATE)" ] || scheme=https
+  host=$(setting NETWORK_BIND 127.0.0.1)
+  case "$host" in
+    0.0.0.0) host=127.0.0.1 ;;
+    ::) host='[::1]' ;;
+    *:*) host="[$host]" ;;
+  esac
+  echo "$scheme://$host:$(setting NETWORK_PORT 8080)"
+}
+
+# The request stays on this machine, whose IP address is not in the server's certificate: request PATH [OPTION OF CURL …]
+request() { curl --disable --silent --insecure --noproxy '*' --max-time 30 "$(local_address)$1" "${@:2}"; }
+
+wait_until_ready() {
+  until request /health/ready --fail --output /dev/null; do
+    if [ "$SECONDS" -gt 120 ] || ! systemctl is-active --quiet network-backend; then
+      fail "The server does not answer at $(local_address). For the reason, run: journalctl -u network-backend"
+    fi
+    sleep 0.5
+  done
+}
+
+print_sign_in_link() {
+  local key response address
+  local body='{ "label": "Sign-in link of network-backend-admin", "role": "operator", "purpose": "sign-in-link" }'
+  wait_until_ready
+  if [ -e "$data/operator.key" ]; then
+    key=$(<"$data/operator.key")
+  else
+    read -rs -p "The operator's key: " key || true
+    [ ! -t 0 ] || echo >&2
+  fi
+  [ -n "$key" ] || fail "A link needs the operator's key. If it is lost, see /opt/network-backend/docs/operate/security.md"
+
+  # Standard input keeps the key out of the process list.
+  if ! response=$(request /v1/keys --fail-with-body --header @- --json "$body" <<<"Authorization: Bearer $key"); then
+    fail "The server made no link with this key: $response"
+  fi
+  address=$(setting NETWORK_PUBLIC_ADDRESS "$(local_address)")
+  echo "${address%/}/logg-inn?kode=$(grep -o 'rbs_[^"]*' <<<"$response")"
+}
+
+# Prints a backup's path as the service sees it, or fails: checked_backup PATH
+checked_backup() {
+  local path parent nightly
+  [ -d "$1" ] || fail "There is no folder '$1'. The backups are in $backups."
+  path=$(realpath "$1")
+  parent=$(realpath "$backups")
+  [[ "$path/" = "$parent"/* ]] || fail "The service reads backups only in $backups. Copy '$1' there."
+  nightly=("$path"/*Z/manifest.json)
+  [ -f "$path/manifest.json" ] || [ -f "${nightly[0]}" ] || fail "'$1' has no backup."
+  echo "$backups${path#"$parent"}"
+}
+
+# Applies an action of find to the files that a restore replaces: with_data FOLDER ACTION …
+with_data() { find "$1/" -mindepth 1 -maxdepth 1 ! -name '*.log' ! -name '*.key' ! -name keys.secret "${@:2}"; }
+
+move_data() { with_data "$1" -exec mv -t "$2" {} +; }
+
+# If it fails, the data folder has nothing of the backup: replace_data ASIDE BACKUP [OPTION …]
+replace_data() {
+  move_data "$data" "$1" || return
+  if ! as_service --restore-from "${@:2}"; then
+    with_data "$data" -exec rm -rf {} +
+    return 1
+  fi
+}
+
+restore() {
+  local backup aside unit running=() units=(network-backend.service network-backend-backup.timer)
+  backup=$(checked_backup "${1:-}")
+  [ -d "$data" ] || fail "$data is missing. See /opt/network-backend/docs/operate/backup.md#restore-on-another-machine"
+  exec 9>/run/network-backend-restore.lock
+  flock --nonblock 9 || fail "Another restore is running."
+  for unit in "${units[@]}"; do
+    if systemctl is-active --quiet "$unit"; then running+=("$unit"); fi
+  done
+  aside=$(mktemp -d "$data-before-restore-$(date +%F).XXXX")
+  echo "Moving the present data to $aside"
+
+  # The restore is a unit of its own, and would go on after Ctrl-C or a lost connection.
+  trap '' INT HUP PIPE
+  systemctl stop "${units[@]}" network-backend-backup.service
+  if ! replace_data "$aside" "$backup" "${@:2}"; then
+    move_data "$aside" "$data"
+    rmdir "$aside"
+    for unit in "${running[@]}"; do systemctl start "$unit"; done
+    fail "The restore failed, and the data is back in place."
+  fi
+  systemctl start "${units[@]}"
+  echo "The server is starting. Delete $aside within 30 days, because erasures do not reach it."
+}
+
+if [ "${1:---help}" = --help ]; then usage; exit 0; fi
+[ "$EUID" = 0 ] || fail "Run this as root."
+case "$1" in
+  --sign-in-link) print_sign_in_link ;;
+  --restore-from) restore "${@:2}" ;;
+  --try-restore)
+    backup=$(checked_backup "${2:-}")
+    as_service --try-restore "$backup" "${@:3}"
+    ;;
+  --verify | --backup-to | --prepare | --replace-journal-key | --move-to | --take-back | --version) as_service "$@" ;;
+  # Any other option would start a second server.
+  *) echo "Unknown command '$1'; --help lists all commands." >&2; exit 2 ;;
+esac

@@ -1,0 +1,257 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Running;
+
+namespace NetworkBackend.Tests.Deploy;
+
+/// <summary>The manual's commands for the Debian package, with a real apt, systemd and Caddy.</summary>
+[Trait("Size", "long")]
+[Collection(nameof(DebianMachine))]
+public sealed class InstallingTheDebianPackage : IAsyncLifetime
+{
+    private const string Data = "/var/lib/network-backend";
+    private const string Backups = "/var/lib/network-backend-backups";
+    private const string Settings = "/etc/network-backend/environment";
+    private const string Units = "network-backend network-backend-backup.timer";
+    private const string Api = "http://127.0.0.1:8080/v1";
+    private const string AsOperator =
+        "curl -sS --fail-with-body -H \"Authorization: Bearer $(cat /root/operator.key)\"";
+
+    private readonly DebianMachine machine = new();
+
+    public async Task InitializeAsync()
+    {
+        await machine.InitializeAsync();
+        await machine.Unpack(folder: "/root/archive");
+
+        // The runtime's files come from the host, so an empty package stands in for Microsoft's.
+        await machine.Do(
+            """
+            touch /root/archive/LICENSE
+            mkdir -p /root/runtime/DEBIAN
+            printf '%s\n' 'Package: aspnetcore-runtime-10.0' 'Version: 10.0.0' 'Architecture: all' \
+              'Maintainer: Nobody <nobody@example.org>' 'Description: stand-in' >/root/runtime/DEBIAN/control
+            dpkg-deb --build /root/runtime
+            dpkg --install /root/runtime.deb
+            """
+        );
+        await Build("1.0.0");
+    }
+
+    public Task DisposeAsync() => machine.DisposeAsync();
+
+    [DebianFact]
+    public async Task keeps_the_data_from_installation_through_upgrade_and_rollback_to_purge()
+    {
+        await InstallAndSignIn();
+        await AddCentre();
+        await AskForTheMovedKey();
+        await Publish("Morgenkaffe");
+        await machine.Do(PackageManual.FirstBackup);
+        await Publish("Fjelltur");
+
+        await Build("1.1.0");
+        await FailAnUpgrade();
+        var backup = await Upgrade();
+        await Publish("Kveldsmat");
+        await FailRestores(backup);
+        await RollBack(backup);
+        await AssertNews("Fjelltur", "Morgenkaffe");
+
+        await machine.Do("apt-get purge -y network-backend");
+        await machine.Do($"test -s {Data}/network.db -a -s {Data}/journal.key -a -s {backup}/network.db");
+        Assert.Empty(await machine.Do("find /etc /usr/bin /usr/lib/systemd -name 'network-backend*'"));
+
+        await RestoreAsOnAnotherMachine();
+        await AssertNews("Fjelltur", "Morgenkaffe");
+    }
+
+    [DebianFact]
+    public async Task takes_over_the_previous_archive_after_the_printed_commands_and_allows_a_return()
+    {
+        Skipping.Unless(DebianMachine.Previous is not null, "this needs the previous release in NETWORK_TEST_PREVIOUS");
+        await machine.Unpack("/mnt/previous");
+        await machine.Do(SystemdManual.Installation);
+        await AddCentre();
+        await Publish("Morgenkaffe");
+        var settings = await machine.Do($"cat {Settings}");
+
+        var refusal = await Fail(Install("1.0.0"), "installed by hand");
+        await AssertNews("Morgenkaffe");
+        var printedCommands = Regex.Match(refusal, "(?s)systemctl stop.*daemon-reload").Value;
+        var takeOver = $"{printedCommands}\n{Install("1.0.0")}";
+        await machine.Do(takeOver);
+
+        await Publish("Fjelltur");
+        await AssertNews("Fjelltur", "Morgenkaffe");
+        Assert.Equal(settings, await machine.Do($"cat {Settings}"));
+
+        await machine.Do(SystemdManual.ReturnFromPackage);
+        await machine.Do(
+            SystemdManual.Restore.Replace(Backups, $"$(echo {Backups}/before-package-*)", StringComparison.Ordinal)
+        );
+        await machine.Do("systemctl start network-backend-backup.timer && apt-get purge -y network-backend");
+        await AssertNews("Morgenkaffe");
+        Assert.Equal(settings, await machine.Do($"cat {Settings}"));
+
+        await machine.Do(takeOver);
+        await AssertNews("Morgenkaffe");
+    }
+
+    [DebianFact]
+    public async Task uses_postgres_if_a_database_is_configured()
+    {
+        var setup = SystemdManual.PostgresSetup.Replace("…", "hemmelig", StringComparison.Ordinal);
+        await machine.Do(setup, "hemmelig\nhemmelig\n");
+        await machine.Do(PackageManual.Installation);
+        await AddCentre();
+        await Publish("Morgenkaffe");
+        await machine.Do($"systemctl start network-backend-backup && test -f {Backups}/*/database.dump");
+        await Publish("Fjelltur");
+
+        await Fail(PackageManual.Restore, "back in place");
+        await AssertNews("Fjelltur", "Morgenkaffe");
+
+        await machine.Do($"{SystemdManual.NewDatabase}\n{PackageManual.Restore}");
+        await AssertNews("Morgenkaffe");
+        await machine.Do("apt-get purge -y network-backend && test -s /etc/network-backend/journal.key");
+    }
+
+    private static string Install(string version) => $"version={version}\n{PackageManual.Upgrade}";
+
+    private async Task Build(string version) =>
+        await machine.Do($"DPKG_DEB_COMPRESSOR_TYPE=none bash /mnt/deploy/debian/build.sh /root/archive {version} .");
+
+    private async Task InstallAndSignIn()
+    {
+        // Caddy issues a certificate for this name itself.
+        var steps = PackageManual.UntilFirstSignIn.Replace(
+            "host=nettverk.example.org",
+            "host=nettverk.localhost",
+            StringComparison.Ordinal
+        );
+        var printed = await machine.Do($"systemctl start caddy\n{steps}");
+        var code = Regex.Match(printed, @"https://nettverk\.localhost/logg-inn\?kode=(\S+)").Groups[1].Value;
+
+        const string Browser =
+            "curl -fsSL -b /dev/null --cacert /var/lib/caddy/.local/share/caddy/pki/authorities/local/root.crt";
+        var page = await machine.Do(
+            $"{Browser} -H 'Sec-Fetch-Site: same-origin' -d kode={code} -d nr={Guid.NewGuid():N} https://nettverk.localhost/logg-inn"
+        );
+        Assert.Contains("/drift/passnokkel", page, StringComparison.Ordinal);
+        Assert.Equal("600 root\n", await machine.Do($"stat -c '%a %U' {Settings}"));
+    }
+
+    private async Task AskForTheMovedKey()
+    {
+        await Fail(PackageManual.SignInLink, "needs the operator's key");
+        await Fail($"echo wrong | {PackageManual.SignInLink}", "made no link");
+        var link = await machine.Do($"{PackageManual.SignInLink} </root/operator.key");
+        Assert.Contains("?kode=rbs_", link, StringComparison.Ordinal);
+    }
+
+    private async Task FailAnUpgrade()
+    {
+        // The backup fails while another program holds its folder's lock.
+        await Fail($"exec 9<{Backups}/network.lock\nflock 9\n{Install("1.1.0")}", "The backup failed");
+
+        Assert.Equal(
+            "1.0.0 installed",
+            await machine.Do("dpkg-query -Wf '${Version} ${db:Status-Status}' network-backend")
+        );
+        await AssertNews("Fjelltur", "Morgenkaffe");
+    }
+
+    /// <summary>Returns the path of the backup.</summary>
+    private async Task<string> Upgrade()
+    {
+        var printed = await machine.Do(Install("1.1.0"));
+
+        await machine.Do($"grep nettverk.localhost {Settings}");
+        return Assert.Single(Regex.Matches(printed, $@"{Backups}/\S+Z")).Value;
+    }
+
+    private async Task FailRestores(string backup)
+    {
+        const string ServerProcess = "systemctl show -P MainPID network-backend";
+        var running = await machine.Do(ServerProcess);
+        await machine.Do($"mkdir {Backups}/empty && cp -a {backup} /root/elsewhere");
+        await Fail("network-backend-admin --restore-from", "no folder");
+        await Fail($"{PackageManual.Restore}/mistyped", "no folder");
+        await Fail($"{PackageManual.Restore}/empty", "has no backup");
+        await Fail("network-backend-admin --restore-from /root/elsewhere", "only in");
+        await Fail("network-backend-admin --port 8090", "Unknown command");
+        Assert.Equal(running, await machine.Do(ServerProcess));
+
+        await machine.Do($"cp -a {backup} {Backups}/damaged && truncate -s 4096 {Backups}/damaged/network.db");
+        await Fail($"{PackageManual.Restore}/damaged", "back in place");
+        await AssertNews("Fjelltur", "Kveldsmat", "Morgenkaffe");
+    }
+
+    private async Task RollBack(string backup)
+    {
+        var steps = PackageManual.Rollback.Split('\n');
+        var backups = await machine.Do($"ls {Backups}/");
+
+        await machine.Do($"version=1.0.0\n{steps[0]}");
+        await Fail($"systemctl is-active {Units}", "inactive");
+        Assert.Equal(backups, await machine.Do($"ls {Backups}/"));
+
+        await machine.Do($"backup={backup}\n{steps[1]}");
+        await machine.Do($"test -s {Data}-before-restore-*/network.db");
+    }
+
+    private async Task RestoreAsOnAnotherMachine()
+    {
+        await machine.Do(
+            $"""
+            mv /var/lib/private/network-backend* /root/
+            rm {Data} {Backups}
+            install -d -m 700 {Data} {Backups}
+            cp /root/network-backend/journal.key /root/network-backend/keys.secret {Data}/
+            cp -r /root/network-backend-backups/*Z {Backups}/
+            {Install("1.0.0")}
+            """
+        );
+        await Fail($"systemctl is-active {Units}", "inactive");
+        await machine.Do(PackageManual.Restore);
+    }
+
+    private async Task AddCentre()
+    {
+        await machine.WaitUntilReady();
+        await machine.Do($"mv {Data}/operator.key /root/");
+        const string Centre = """{ "kind": "local", "name": "Solsiden" }""";
+        await machine.Do($"{AsOperator} -X PUT {Api}/centres/solsiden -H 'If-None-Match: *' --json @-", Centre);
+    }
+
+    private async Task Publish(string title)
+    {
+        await machine.WaitUntilReady();
+        var update = JsonSerializer.Serialize(ExampleItems.Update("solsiden", title));
+        var draft = await machine.Do($"{AsOperator} {Api}/updates --json @-", update);
+        var id = JsonElement.Parse(draft).GetProperty("id").GetString();
+        await machine.Do($"{AsOperator} -X POST {Api}/updates/{id}/publish -H 'If-Match: *'");
+    }
+
+    /// <summary>Also asserts that the server and its nightly backup are on, now and after a reboot.</summary>
+    private async Task AssertNews(params string[] titles)
+    {
+        await machine.WaitUntilReady();
+        var updates = await machine.Do($"{AsOperator} {Api}/updates");
+        string[] all = ["Fjelltur", "Kveldsmat", "Morgenkaffe"];
+        Assert.Equal(titles, all.Where(it => updates.Contains(it, StringComparison.Ordinal)));
+        Assert.Equal("active\nactive\n", await machine.Do($"systemctl is-active {Units}"));
+        Assert.Equal("enabled\nenabled\n", await machine.Do($"systemctl is-enabled {Units}"));
+    }
+
+    private async Task<string> Fail(string script, string reason)
+    {
+        var (code, output) = await machine.Run(script);
+        Assert.True(code != 0 && output.Contains(reason, StringComparison.Ordinal), $"{script}\n{output}");
+
+        // Apt gives dpkg a terminal, which ends lines with CR LF.
+        return output.ReplaceLineEndings("\n");
+    }
+}

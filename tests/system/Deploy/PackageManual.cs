@@ -1,0 +1,22 @@
+using static NetworkBackend.Tests.Deploy.SystemdManual;
+
+namespace NetworkBackend.Tests.Deploy;
+
+/// <summary>The commands for the Debian package, as the manual has them.</summary>
+internal static class PackageManual
+{
+    public static string Installation => FirstBlock("install.md", "## Install the package");
+
+    public static string SignInLink => FirstBlock("install.md", "## First sign-in");
+
+    public static string UntilFirstSignIn =>
+        string.Join('\n', Installation, FirstBlock("install.md", "## TLS"), SignInLink);
+
+    public static string FirstBackup => FirstBlock("install.md", "## First backup");
+
+    public static string Restore => FirstBlock("backup.md", "## Restore");
+
+    public static string Upgrade => FirstBlock("upgrade.md", "## Full stop");
+
+    public static string Rollback => FirstBlock("upgrade.md", "## Rollback");
+}
