@@ -1,5 +1,7 @@
 using System.Text.Json;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
+using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Site;
 
 namespace NetworkBackend.Tests.Desk;
@@ -90,6 +92,19 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
 
         Assert.StartsWith($"{address}/desk/sagatun", page.Url, StringComparison.Ordinal);
         Assert.Equal(200, (await site.Operator.Get("/v1/keys?limit=100")).Status);
+
+        // The operator does the same at /drift, which belongs to no centre.
+        await context.ClearCookiesAsync();
+        await device.SendAsync("WebAuthn.clearCredentials", new() { ["authenticatorId"] = authenticator });
+        var code = await site.Services.GetRequiredService<FirstOperator>().Link(CancellationToken.None);
+        await page.GotoAsync($"{address}/logg-inn?kode={code}");
+        await SiteInABrowser.Follow(SiteInABrowser.SignInButton(page));
+        await PressAndWaitFor(page, "Lag passnøkkel", "Passnøkkelen er lagret");
+        Assert.Equal(0, await page.Locator("form[data-passkey]").CountAsync());
+        await context.ClearCookiesAsync();
+        await page.GotoAsync($"{address}/logg-inn");
+        await PressAndWaitFor(page, "Logg inn med passnøkkel", "Du er logget inn");
+        Assert.StartsWith($"{address}/drift", page.Url, StringComparison.Ordinal);
     }
 
     /// <summary>For buttons whose script navigates at some time after the click, when the page cannot be asked.</summary>

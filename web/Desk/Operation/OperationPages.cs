@@ -4,6 +4,7 @@ using NetworkBackend.Centres;
 using NetworkBackend.Keys;
 using NetworkBackend.Members;
 using NetworkBackend.Monitoring;
+using NetworkBackend.Web.Desk.Account;
 using NetworkBackend.Web.Desk.Colleagues;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Setup;
@@ -25,6 +26,9 @@ public sealed record OperationModel(
     StatusModel Servers
 )
 {
+    /// <summary>True if the operator has a passkey on any device.</summary>
+    public bool HasPasskey => Sessions.Any(it => it.Request.Purpose == KeyPurpose.Passkey);
+
     /// <summary>True if a centre that is not closed coordinates the national network.</summary>
     public bool HasCoordinator { get; init; }
 
@@ -50,7 +54,8 @@ internal sealed class OperationPages(
     IGrainFactory grains,
     PageRenderer renderer,
     DashboardMode dashboard,
-    ProxyFaults proxyFaults
+    ProxyFaults proxyFaults,
+    Passkeys passkeys
 ) : IDeskSection
 {
     public ImmutableArray<DeskPage> Pages =>
@@ -59,6 +64,14 @@ internal sealed class OperationPages(
             new("addCentre", "POST", OperationPaths.Centres, Role.Operator, AddCentre),
             new("addOrganisation", "POST", OperationPaths.Organisations, Role.Operator, AddOrganisation),
             new("revokeKey", "POST", OperationPaths.Key(new("{id}")), Role.Operator, RevokeKey),
+            new("askToMakeOperatorPasskey", "POST", OperationPaths.PasskeyChallenge, Role.Operator, AskForPasskey)
+            {
+                NeedsRecentSignIn = true,
+            },
+            new("addOperatorPasskey", "POST", OperationPaths.Passkey, Role.Operator, AddPasskey)
+            {
+                NeedsRecentSignIn = true,
+            },
         ];
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
@@ -163,7 +176,15 @@ internal sealed class OperationPages(
             : await Show(request.With(made.Refusal), cancellation);
     }
 
-    /// <summary>Revokes an API key or a session.</summary>
+    private async Task<DeskResponse> AskForPasskey(DeskRequest request, CancellationToken cancellation) =>
+        DeskResponse.Of(await passkeys.AskToMake(request, request.At.Words.MayDo(Role.Operator), cancellation));
+
+    private async Task<DeskResponse> AddPasskey(DeskRequest request, CancellationToken cancellation) =>
+        await passkeys.Keep(request, cancellation) is null
+            ? await Show(request.With(request.At.Words.NoPasskey), cancellation)
+            : DeskResponse.To(DeskLinks.Operation, AccountMessages.PasskeySaved);
+
+    /// <summary>Revokes an API key, a session or a passkey.</summary>
     private async Task<DeskResponse> RevokeKey(DeskRequest request, CancellationToken cancellation)
     {
         if (request.Id<KeyId>() is not { } id)

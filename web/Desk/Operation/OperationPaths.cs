@@ -10,6 +10,10 @@ internal static class OperationPaths
 
     public const string Backups = $"{DeskLinks.Operation}/kopier";
 
+    public const string Passkey = $"{DeskLinks.Operation}/passnokkel";
+
+    public const string PasskeyChallenge = $"{Passkey}/start";
+
     public const string Centres = $"{DeskLinks.Operation}/sentre";
 
     public const string Organisations = $"{DeskLinks.Operation}/organisasjoner";

@@ -11,6 +11,8 @@ internal static class OperationWords
         public string RegionalCentre => words[
             "Regionalt brukerstyrt senter", "Regionalt brukarstyrt senter", "Regional user-run centre"];
         public string TheInstallation => words["Drift av nettstedet", "Drift av nettstaden", "Running the site"];
+        public string HowTheOperatorSignsIn => words[
+            "Hvordan vil du logge inn neste gang?", "Korleis vil du logge inn neste gong?", "How will you sign in next time?"];
         public string OperationLead => words[
             "Her ser du hvem som er med, og hvilke programmer som har tilgang. Åpne et senter for å gjøre det som dets folk kan gjøre.",
             "Her ser du kven som er med, og kva program som har tilgang. Opne eit senter for å gjere det som folka der kan gjere.",
@@ -49,9 +51,12 @@ internal static class OperationWords
             "Program som bruker denne nøkkelen til drift, slepp ikkje inn lenger. Er det den einaste, lagar tenaren ein ny når han startar att.",
             "Programs that use this operator key will no longer get in. If it is the only one, the server makes a new one when it restarts."];
         public string OperatorSignsOut => words[
-            "Vil du logge inn igjen uten passnøkkel, må serveren startes på nytt med en ny lenke.",
-            "Vil du logge inn att utan passnøkkel, må tenaren startast på nytt med ei ny lenke.",
-            "To sign in again without a passkey, the server must be restarted with a new link."];
+            "Uten passnøkkel trenger du en ny lenke for å logge inn igjen. Kjør «network-backend-admin --sign-in-link» på serveren. "
+                + "Bruker du ikke Debian-pakken, starter du serveren med --sign-in-link.",
+            "Utan passnøkkel treng du ei ny lenke for å logge inn att. Køyr «network-backend-admin --sign-in-link» på tenaren. "
+                + "Bruker du ikkje Debian-pakken, startar du tenaren med --sign-in-link.",
+            "Without a passkey, you need a new link to sign in again. Run “network-backend-admin --sign-in-link” on the server. "
+                + "If you do not use the Debian package, start the server with --sign-in-link."];
         public string OtherOrganisationsLead => words[
             "Kommuner, foreninger og andre som er med i nettverk sammen med sentrene.",
             "Kommunar, foreiningar og andre som er med i nettverk saman med sentera.",

@@ -28,7 +28,7 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
     }
 
     [Fact]
-    public async Task of_a_full_disk_leaves_the_server_ready()
+    public async Task a_full_disk_fails_the_overall_check_and_leaves_the_server_ready()
     {
         gateway.Services.GetRequiredService<MaintenanceMetrics>().NoteFullDisk();
 
@@ -36,6 +36,20 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
         visitor.Shows("Disken er full");
         Assert.Equal("full", await StateOf("disk"));
         await Waiting.Until(async () => (await gateway.Public.Get("/health/ready")).Status == 200);
+        (await gateway.Public.Get("/health/overall")).IsProblem(503, "service.unavailable");
+        var trouble = (await gateway.Operator.Get("/v1/status")).Json.GetProperty("troubles")[0];
+        Assert.Equal("disk-full", trouble.GetProperty("kind").GetString());
+        Assert.True(trouble.GetProperty("urgent").GetBoolean());
+    }
+
+    [Fact]
+    public async Task an_operator_without_a_passkey_is_offered_one_and_told_how_to_get_a_link()
+    {
+        using var visitor = await SignedInOperator.At(gateway);
+        await visitor.Open("/drift");
+
+        Assert.NotNull(visitor.Page.QuerySelector("form[action^='/drift/passnokkel']"));
+        visitor.Shows("network-backend-admin --sign-in-link");
     }
 
     [Fact]
