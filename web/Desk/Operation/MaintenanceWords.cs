@@ -21,9 +21,9 @@ internal static class MaintenanceWords
             $"Disken er nesten full: {megabytes} MB er ledig.",
             $"The disk is almost full: {megabytes} MB is free."];
         public string BackupIsMissing => words[
-            "Uten sikkerhetskopi kan alt gå tapt. Kjør serveren med --backup-to hver natt.",
-            "Utan tryggingskopi kan alt gå tapt. Køyr tenaren med --backup-to kvar natt.",
-            "Without a backup, everything can be lost. Run the server with --backup-to every night."];
+            "Uten sikkerhetskopi kan alt gå tapt. Debian-pakken tar en kopi hver natt. Ellers kjører du serveren med --backup-to hver natt.",
+            "Utan tryggingskopi kan alt gå tapt. Debian-pakken tek ein kopi kvar natt. Elles køyrer du tenaren med --backup-to kvar natt.",
+            "Without a backup, everything can be lost. The Debian package makes one every night. Otherwise, run the server with --backup-to nightly."];
         public string BackupsLackRoom(long megabytes) => words[
             $"Disken mangler {megabytes} MB til de neste sikkerhetskopiene. "
                 + "Skaff mer plass, eller behold færre kopier. Serveren måler på nytt ved neste faste kopi.",
