@@ -94,7 +94,11 @@ move_data() { with_data "$1" -exec mv -t "$2" {} +; }
 
 # If it fails, the data folder has nothing of the backup: replace_data ASIDE BACKUP [OPTION …]
 replace_data() {
-  move_data "$data" "$1" || return
+  if ! move_data "$data" "$1"; then
+    # A move to another, full disk leaves partial copies, which must not replace their originals.
+    with_data "$data" -printf "$1/%f\0" | xargs -0 rm -rf
+    return 1
+  fi
   if ! as_service --restore-from "${@:2}"; then
     with_data "$data" -exec rm -rf {} +
     return 1

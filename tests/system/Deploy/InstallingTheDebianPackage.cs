@@ -56,6 +56,7 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
         var backup = await Upgrade();
         await Publish("Kveldsmat");
         await FailRestores(backup);
+        await FailToSetDataAside();
         await RollBack(backup);
         await AssertNews("Fjelltur", "Morgenkaffe");
 
@@ -186,6 +187,21 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
 
         await machine.Do($"cp -a {backup} {Backups}/damaged && truncate -s 4096 {Backups}/damaged/network.db");
         await Fail($"{PackageManual.Restore}/damaged", "back in place");
+        await AssertNews("Fjelltur", "Kveldsmat", "Morgenkaffe");
+    }
+
+    private async Task FailToSetDataAside()
+    {
+        // Fails once, and leaves a partial copy, as mv does when the other disk is full.
+        const string FailingMove = $"""
+            #!/bin/sh
+            head -c 4096 {Data}/network.db >"$2/network.db"
+            rm "$0"
+            exit 1
+            """;
+        await machine.Do("mkdir /root/full && cat >/root/full/mv && chmod 755 /root/full/mv", FailingMove);
+
+        await Fail($"export PATH=/root/full:$PATH\n{PackageManual.Restore}", "back in place");
         await AssertNews("Fjelltur", "Kveldsmat", "Morgenkaffe");
     }
 
