@@ -108,6 +108,8 @@ replace_data() {
 restore() {
   local backup aside unit running=() units=(network-backend.service network-backend-backup.timer)
   backup=$(checked_backup "${1:-}")
+  # With an option such as --help, the server would report success and restore nothing.
+  [[ $# = 1 || "${*:2}" = --replace-journal-key ]] || fail "A restore takes one backup, and no option but --replace-journal-key."
   [ -d "$data" ] || fail "$data is missing. See /opt/network-backend/docs/operate/backup.md#restore-on-another-machine"
   exec 9>/run/network-backend-restore.lock
   flock --nonblock 9 || fail "Another restore is running."

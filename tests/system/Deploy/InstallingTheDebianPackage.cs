@@ -182,6 +182,7 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
         await Fail($"{PackageManual.Restore}/mistyped", "no folder");
         await Fail($"{PackageManual.Restore}/empty", "has no backup");
         await Fail("network-backend-admin --restore-from /root/elsewhere", "only in");
+        await Fail($"{PackageManual.Restore} --help", "takes one backup");
         await Fail("network-backend-admin --port 8090", "Unknown command");
         Assert.Equal(running, await machine.Do(ServerProcess));
 
