@@ -16,6 +16,16 @@ namespace NetworkBackend;
 /// Resolves grains from their ids. Every key has a prefix that no number or GUID has, because grain storage parses
 /// hexadecimal keys as numbers (docs/design/storage.md#ids-and-names).
 /// </summary>
+/// <remarks>
+/// <para>Orleans' grain storage identifies a row by the name of the state and the grain's key, and ignores the grain's
+/// type. It also stores a key that looks hexadecimal as a number, so <c>cafe</c> and <c>00cafe</c> would share one
+/// row.</para>
+/// <para>A resource's id is either a slug that somebody chose, or is derived from the id of the command that created
+/// the resource. A retried command therefore gets the same id, and cannot create a duplicate.</para>
+/// <para>Grain types, serialisation aliases and events have explicit, unique names that never change, so their classes
+/// can be renamed. <c>tests/unit/Architecture</c> enforces this.</para>
+/// <para>Rejected alternative: GUID keys. They are unreadable in URLs and logs.</para>
+/// </remarks>
 public static class GrainAccess
 {
     /// <summary>Returns the grain key of an id: the prefix, a colon and the id.</summary>

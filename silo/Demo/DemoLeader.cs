@@ -10,6 +10,14 @@ namespace NetworkBackend.Silo.Demo;
 /// <summary>
 /// The ordinary person who leads the example centres, and the link that signs them in (docs/design/site.md#the-demo).
 /// </summary>
+/// <remarks>
+/// <para>The product is about centres that work together, so a newcomer must be able to act for several centres. The
+/// demo's sign-in link therefore starts one ordinary session for each example centre, so the access rules need no
+/// exception for the demo. The link covers only centres in which the demo loader itself granted a role, as recorded in
+/// the event log. Naming another centre "Eksempel" (example) does not give the link access to it.</para>
+/// <para>Rejected alternative: One key for several organisations. A leader of one organisation could rotate the key,
+/// receive its new secret, and so gain access to the other organisations.</para>
+/// </remarks>
 internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, TimeProvider clock)
 {
     private const string GrantStep = "lead";

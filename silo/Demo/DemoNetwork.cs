@@ -11,6 +11,14 @@ namespace NetworkBackend.Silo.Demo;
 /// Loads a network from a file through the same grains as every other client. Loading it again changes nothing, so an interrupted load is completed by the next
 /// one.
 /// </summary>
+/// <remarks>
+/// <para>The demo is also run on public servers, where nobody must mistake an example for a real service. The stored
+/// title and place of each example therefore say that it is an example, as in a title that begins with "Eksempel:".
+/// Every page, feed and calendar then shows that warning. Texts that users later write at an example centre get no such
+/// prefix, so only the centre's name shows that they are not real.</para>
+/// <para>Rejected alternative: A flag <c>example</c> on every item. Every page and feed would need code to show the
+/// flag, and other people's feed readers and calendars would not.</para>
+/// </remarks>
 internal sealed class DemoNetwork(
     IGrainFactory grains,
     DemoPictures pictures,

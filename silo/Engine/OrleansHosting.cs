@@ -18,6 +18,16 @@ using Orleans.Storage;
 namespace NetworkBackend.Silo.Engine;
 
 /// <summary>Hosts the grains on Orleans, whose grain state, reminders and membership are in the installation's own database.</summary>
+/// <remarks>
+/// <para>The grains always run on Orleans, even in a single process, so there is only one way to build, test and run
+/// them.</para>
+/// <para>Silos find each other through the database.</para>
+/// <para>A gateway is not notified when a silo dies during a call, so each call has a time limit. After a crash of all
+/// silos, the first silo that restarts waits only a few seconds for heartbeats from the others. With Orleans' defaults,
+/// it would wait five minutes.</para>
+/// <para>Rejected alternative: A runtime of our own for single servers. It would start sooner, but would be a second
+/// runtime to maintain.</para>
+/// </remarks>
 internal static class OrleansHosting
 {
     private const string Service = "network";

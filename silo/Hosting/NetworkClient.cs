@@ -6,6 +6,12 @@ using NetworkBackend.Silo.Engine;
 namespace NetworkBackend.Silo.Hosting;
 
 /// <summary>Configures a host without a silo, which calls the grains of a cluster.</summary>
+/// <remarks>
+/// <para>A large installation runs silos and gateways as separate processes. Only the gateways face the internet, and
+/// they have neither database access nor secrets.</para>
+/// <para>Rejected alternative: Gateways that read the list of silos from the database. They would need access to the
+/// database, and its password.</para>
+/// </remarks>
 public static class NetworkClient
 {
     /// <summary>Adds an Orleans client, which connects and reconnects in the background.</summary>

@@ -14,6 +14,19 @@ namespace NetworkBackend.Silo.Moves;
 /// Migrates an installation from SQLite to PostgreSQL. If it is interrupted, the next run continues it. Neither installation can start before it is
 /// complete, and only the new one afterwards.
 /// </summary>
+/// <remarks>
+/// <para>When an installation moves to PostgreSQL, its API keys, cursors, <c>ETag</c>s and links must keep working.
+/// Both databases have the same tables, so the migration copies all rows unchanged, and can resume after a broken
+/// connection. It ends by comparing every row and verifying the event log.</para>
+/// <para>No server can start on either database during the migration, which reads all data three times. The migration
+/// loses no events, so it begins no new epoch. Going back to the SQLite file afterwards counts as a restore, because
+/// the changes made on PostgreSQL are lost. Copying rows in this way requires that every table has a key and that no
+/// table uses a database sequence. A test checks both.</para>
+/// <para>Rejected alternative: Replay the event log. Texts, people, deadlines and the ids of commands are stored in
+/// other tables, and would be missing.</para>
+/// <para>Rejected alternative: Copy while the server runs, and catch up. The server would need a mechanism to track
+/// changes to all tables outside the event log, only to save a few minutes of downtime once.</para>
+/// </remarks>
 /// <param name="options">The data folder of the source, and the target database.</param>
 /// <param name="secrets">The secrets in that folder.</param>
 /// <param name="say">Called with each line of output.</param>

@@ -12,6 +12,14 @@ namespace NetworkBackend.Silo.Storage;
 /// append checks the owner in <c>journal_head</c>, so a process that has lost the lock cannot record anything. It also
 /// compares the newest known event, so nothing is recorded on an older copy.
 /// </summary>
+/// <remarks>
+/// <para>Rejected alternative: Only the advisory lock. If a process lost the lock and another took it, both would write
+/// until the first noticed the loss.</para>
+/// <para>Rejected alternative: Only the record of the owner. A second server that was started by mistake would take
+/// over the database and stop the first, instead of being refused.</para>
+/// <para>Rejected alternative: A lease in a table. The servers' clocks would have to agree, and a restart after a crash
+/// would have to wait until the lease expired.</para>
+/// </remarks>
 internal sealed partial class DatabaseClaim(
     StorageOptions options,
     IDatabase database,

@@ -12,6 +12,21 @@ using NetworkBackend.Web.Words;
 namespace NetworkBackend.Web.Layout;
 
 /// <summary>Renders Razor components as static HTML, without scripts or interactivity. Thread-safe.</summary>
+/// <remarks>
+/// <para>An update's page is rendered from the read model, so that a crawler does not activate a grain for every
+/// update.</para>
+/// <para>The public site is for a person who is looking for a recovery centre to visit today. It must work on an old
+/// phone, never send anybody to a locked door, and give a telephone number even while the database is down.</para>
+/// <para>The site must show news as soon as it is published, and must work with screen readers. The centres have nobody
+/// who could run a separate web application. The server therefore renders complete HTML pages itself, and keeps them in
+/// the same cache as feeds. The language is part of the URL, so a page never depends on a cookie or a header.</para>
+/// <para>Any change to public data empties the whole cache, and each page is rendered again at its next request. With
+/// thousands of changes a minute, the cache would hardly help.</para>
+/// <para>Rejected alternative: A site generator or a separate front end. It is a second system to run, and news appears
+/// minutes later.</para>
+/// <para>Rejected alternative: Interactive Blazor. It needs sticky sessions and JavaScript.</para>
+/// <para>Rejected alternative: A cookie for the language. Proxies could not cache pages.</para>
+/// </remarks>
 internal sealed class PageRenderer(ILoggerFactory logs) : IDisposable, ISingleton
 {
     /// <summary>The encoder keeps all Unicode letters; by default, the framework would encode å as a character reference.</summary>

@@ -12,6 +12,21 @@ namespace NetworkBackend.Web.Outages;
 /// What a gateway keeps, so that it can say where to go while it reaches no data
 /// (docs/design/site.md#doors-during-an-outage). It only looks up what a grain has computed. Immutable.
 /// </summary>
+/// <remarks>
+/// <para>People need a centre's address, telephone number and opening hours even during an outage of the database or
+/// the silos. Cached pages do not help, because a centre's status (open or closed) changes with the time of day.</para>
+/// <para>Each gateway therefore keeps a precomputed timetable, with every centre's status for the next 26 hours and its
+/// opening hours for two weeks.</para>
+/// <para>The timetable lacks the changes of the last five seconds before the outage.</para>
+/// <para>The timetable has opening hours only, so it shows a centre as closed even if an offering, such as an evening
+/// café, takes place outside those hours.</para>
+/// <para>During an outage, the gateway cannot look up which search words suggest a crisis, so any search that is not
+/// just a place name shows the helplines first.</para>
+/// <para>Rejected alternative: Serving the last rendered page. That page could show news that has since been withdrawn,
+/// or say that a closed centre is open. It also exists only if somebody requested it before the outage.</para>
+/// <para>Rejected alternative: Computing each centre's status from its opening hours in the gateway. The rules for
+/// opening hours would have to be duplicated, or <c>web</c> would depend on <c>grains</c>.</para>
+/// </remarks>
 /// <param name="Directory">A context with the names of centres and networks.</param>
 /// <param name="Forecast">The doors.</param>
 /// <param name="Change">It includes all changes of them up to this one.</param>

@@ -5,6 +5,23 @@ namespace NetworkBackend.Web.Words;
 /// does not compile. A concept adds its own in its folder, as extension members:
 /// <c>public string ReadNow => words["Les nå", "Les no", "Read now"];</c>
 /// </summary>
+/// <remarks>
+/// <para>People who need a centre do not all read Norwegian, and neither do all contributors. The interface has about
+/// 2,000 texts, and changes with every release.</para>
+/// <para>A staff member's choice of language is stored with their e-mail preferences, and a participant's language is
+/// stored with their name. Neither is in the event log, so erasing the preferences or the name erases the language
+/// too.</para>
+/// <para>English pages use the 24-hour clock, like signs and timetables in Norway, and write the month as a
+/// word.</para>
+/// <para>The server never translates what people wrote.</para>
+/// <para>Adding a fourth language would mean adding an argument to every interface text. Looking up a person's language
+/// costs one query for each request at the desk. English pages are partly Norwegian until centres write in
+/// English.</para>
+/// <para>Rejected alternative: Resource files for the interface texts. A missing translation would silently fall back
+/// to another language, and the texts would be far from the code that uses them.</para>
+/// <para>Rejected alternative: Machine translation of what people wrote. A mistranslated address or description of a
+/// group could do harm, and a translation service would learn what people read.</para>
+/// </remarks>
 /// <param name="language"><c>nb</c>, <c>nn</c> or <c>en</c>.</param>
 public abstract class InterfaceWords(string language)
 {

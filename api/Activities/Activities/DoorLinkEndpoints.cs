@@ -16,6 +16,16 @@ internal sealed record DoorLinkResponse(string Link, DateTimeOffset? Until) : IS
     public override string ToString() => $"DoorLinkResponse {{ Until = {Until} }}";
 }
 
+/// <remarks>
+/// <para>Volunteers record attendance with a link that belongs to one activity, and that is not an API key.</para>
+/// <para>An API key would give volunteers too much access, because the lowest role that can record attendance can also
+/// publish news. Scopes can limit a key to certain operations, but they cannot limit it to one activity, or hide the
+/// participants' telephone numbers. The link's expiry is computed from the date for which the activity is currently
+/// scheduled, so the link still works after a postponement.</para>
+/// <para><c>/v1/keys</c> does not list the link.</para>
+/// <para>Rejected alternative: A key with a new role or scope. Every operation that needs no particular permission, and
+/// every rule that compares roles, would need an exception for that key.</para>
+/// </remarks>
 internal static class DoorLinkEndpoints
 {
     private static readonly Problem namesOutOfScope = new(

@@ -8,6 +8,24 @@ namespace NetworkBackend.Api.Monitoring;
 /// <summary>
 /// Adds Orleans' dashboard to a process, or keeps it out (docs/design/cluster.md#what-operators-see).
 /// </summary>
+/// <remarks>
+/// <para>Orleans' dashboard has no authentication, and could reveal who visits a centre. With <c>--dashboard</c>, the
+/// gateway serves only an allowlist of the dashboard's routes, and only to operators who are signed in.</para>
+/// <para>Served: silos, their counters and lifecycle. It has only addresses, versions, class names and unlabelled
+/// metrics.</para>
+/// <para>Served: calls, errors and times by grain type and method. It has counts, but no grain keys, arguments or
+/// exception texts.</para>
+/// <para>Not served: grain details. It returns the state of any grain.</para>
+/// <para>Not served: reminders. It lists the keys of grains.</para>
+/// <para>Not served: log stream. Logs contain ids, and further details at the log level Trace.</para>
+/// <para>An operator who watches the dashboard or the metrics can see that somebody signed up in a certain second, but
+/// not who or for what.</para>
+/// <para>The dashboard can show the names of reminders, so a reminder must never be named after a person or an
+/// item.</para>
+/// <para>The dashboard adds 18 MB to the installation, even when it is switched off.</para>
+/// <para>Rejected alternative: Blocking only the three routes that reveal data. The next version of the package could
+/// add a fourth.</para>
+/// </remarks>
 internal static class DashboardServices
 {
     /// <summary>Call it after the silo or the client has been added.</summary>

@@ -1,6 +1,12 @@
 namespace NetworkBackend.Api.Http.Conditionals;
 
 /// <summary>When the database was last restored. Versions repeat after that, so whatever clients compare has to include it.</summary>
+/// <remarks>
+/// A restore also causes the version numbers of resources to be reused, so the same version could stand for different
+/// content. After a restore, an <c>ETag</c> that contains a version therefore also ends with the time of the restore.
+/// The server ignores that suffix in <c>If-Match</c>, because clients may build that header from the version number
+/// alone.
+/// </remarks>
 /// <param name="grains">Asks a silo.</param>
 /// <param name="ownSilo">The silo of this process, which no restore leaves running; null in a gateway without one.</param>
 internal sealed class RestoreTime(IGrainFactory grains, TimeProvider clock, ILocalSiloDetails? ownSilo = null)

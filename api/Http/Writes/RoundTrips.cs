@@ -7,6 +7,18 @@ using NetworkBackend.Api.Http.Problems;
 namespace NetworkBackend.Api.Http.Writes;
 
 /// <summary>Lets every <c>PUT</c> and <c>PATCH</c> take what the <c>GET</c> of its path returns (docs/api/conventions.md#send-back-what-you-read).</summary>
+/// <remarks>
+/// <para>A client can send back the JSON that it has read. The gateway ignores the read-only fields in it.</para>
+/// <para>A <c>PATCH</c> never silently ignores an edit to a writable field. Some fields, such as <c>organisers</c>,
+/// have different shapes in requests and responses. The gateway ignores such a field if the client sends it back
+/// unchanged, but refuses an edited value in the response's shape. Otherwise the edit would be lost although the server
+/// answered <c>200</c>.</para>
+/// <para>The request schemas do not list read-only fields, so a strict validator rejects some requests that the server
+/// accepts.</para>
+/// <para>Rejected alternative: Declaring each read-only field as an ignored property of the request. Every new field of
+/// a response would need such a property, and generated clients would present it as writable.</para>
+/// <para>Rejected alternative: Ignoring all unknown fields. A misspelt field would be ignored silently.</para>
+/// </remarks>
 internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
 {
     private const string State = "state";

@@ -20,6 +20,19 @@ internal enum OutputSize
 /// concurrent requests could exhaust the memory. A response keeps its slot while it waits for the database, so large
 /// and slow ones have slots of their own.
 /// </summary>
+/// <remarks>
+/// <para>A gateway limits how many uncached responses it renders at once. Large responses and searches have separate
+/// limits, so that they cannot hold up ordinary pages while they wait for the database.</para>
+/// <para>At once, for a page of the site: 16. With search words: 8.</para>
+/// <para>At once, for a list in the API: only the limit of requests. With search words: 8, shared with the pages of the
+/// site.</para>
+/// <para>At once, for a feed, calendar, sitemap or the page of a joint text: 2. With search words: 1.</para>
+/// <para>Each of these limits has its own queue, in which a client can have only one request at a time. When 256
+/// clients are being served or are waiting in one queue, further clients get <c>503</c> at once, or the cached opening
+/// hours.</para>
+/// <para>Rejected alternative: One limit for all responses. A few clients that search or fetch large calendars could
+/// use up the limit, so that a visitor would wait for a centre's opening hours.</para>
+/// </remarks>
 internal sealed class RenderLimiter : IDisposable, ISingleton
 {
     public const int MostClients = 256;

@@ -8,6 +8,17 @@ using NetworkBackend.Changes;
 namespace NetworkBackend.Api.Caching;
 
 /// <summary>The one cache of public responses: pages, feeds, calendars and lists. Thread-safe.</summary>
+/// <remarks>
+/// <para>The response to a sign-up for an activity does not wait until the gateways have emptied their caches. The
+/// server instead checks the event log for new events twice a second, and then invalidates the caches.</para>
+/// <para>The cache is not used for the staff's pages (the desk), participants' private links or unlisted activities,
+/// nor for requests with a credential or an <c>If-Position</c> header.</para>
+/// <para>A cached response counts against the rate limit like any other. If it were free, a client could tell from the
+/// rate-limit header that somebody else had recently requested the same URL.</para>
+/// <para>While the database is down, cached news feeds are still served. A feed that nobody has requested since the
+/// last write is not in the cache, and returns <c>503</c>.</para>
+/// <para>The <c>ETag</c> of a cached response is a hash of its content, so it is the same on all gateways.</para>
+/// </remarks>
 internal sealed class ResponseCache(CacheLease lease, RenderLimiter limiter, RateLimits limits, TimeProvider clock)
     : IPageCache,
         ISingleton

@@ -7,6 +7,12 @@ namespace NetworkBackend.Api.Caching;
 /// The responses of one public version, within a memory limit. A new one is on probation, and outlasts it only if it is
 /// read again. So addresses that are asked for once push out each other, and not the popular ones. Thread-safe.
 /// </summary>
+/// <remarks>
+/// <para>The cache holds 96 MB. When it is full, it keeps a new response only if somebody requests it again, so that a
+/// crawler cannot evict popular pages.</para>
+/// <para>Rejected alternative: .NET's <c>MemoryCache</c>. It evicts the least recently used entries, so a crawler would
+/// displace the feeds that partners poll.</para>
+/// </remarks>
 internal sealed class ResponseStore(GatewayOptions options)
 {
     public const long MostBytes = 96_000_000;

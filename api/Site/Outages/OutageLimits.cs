@@ -1,6 +1,14 @@
 namespace NetworkBackend.Api.Site.Outages;
 
 /// <summary>The times that decide when a page comes from the copy. Not options: together they keep the promise of an answer within two seconds.</summary>
+/// <remarks>
+/// <para>To detect an outage, the gateway sends a test query to the database when a request for a page has waited 0.2
+/// seconds. If that query fails or takes more than 1.2 seconds, the gateway answers from its timetable. Otherwise the
+/// database is merely slow, and the gateway keeps waiting for the real page. It falls back to the timetable after 1.4
+/// seconds plus 16 times the duration of the test query.</para>
+/// <para>Rejected alternative: A fixed time limit for pages. Every page would time out with a distant database, and
+/// after each start.</para>
+/// </remarks>
 internal sealed record OutageLimits
 {
     /// <summary>How long a request waits for its page before it asks, and asks again, whether the database answers.</summary>

@@ -43,6 +43,18 @@ public enum ErasedBy
 /// <c>X</c>, the compiler derives <c>XFields</c> with a <see cref="TextField{T}"/> for each one, and <c>XLimits</c>
 /// with constants for attributes.
 /// </summary>
+/// <remarks>
+/// <para>The API, the desk's forms, the search and the erasure code all need to know about each text field. If the API
+/// had a lower length limit than the desk, for example, a client could not send back a text that staff had
+/// entered.</para>
+/// <para>Grains check a text's length limit only on changed values, and never when they replay events, so stored texts
+/// stay valid if the limit is lowered. Fields for numbers, times and choices have no such attribute, and each grain
+/// validates them in its own code.</para>
+/// <para>Rejected alternative: Reflection at run time. A wrong field name would cause an error during a request instead
+/// of at compile time, and the server would start more slowly.</para>
+/// <para>Rejected alternative: Using the grains' records as the API's requests and responses. Every change to an
+/// internal record would change the public API.</para>
+/// </remarks>
 /// <param name="maxLength">The maximum length, in UTF-16 code units.</param>
 /// <param name="erasedBy">What erases it.</param>
 [AttributeUsage(AttributeTargets.Parameter | AttributeTargets.Property)]

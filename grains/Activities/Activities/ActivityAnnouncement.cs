@@ -8,6 +8,20 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Activities;
 
 /// <summary>The text of the joint update that announces an activity, in the activity's language.</summary>
+/// <remarks>
+/// <para>An activity should appear in the news feeds of its organisers, but feeds contain only updates. The server
+/// therefore publishes one update for each activity, the announcement, and keeps it up to date. A joint text, such as a
+/// consultation response, is announced in the same way once it is submitted.</para>
+/// <para>When a fact in the announcement changes, such as the date, the server overwrites any edits that staff have
+/// made to the text. An outdated text could make people come on the wrong day. The edited text remains as an earlier
+/// revision. If only a centre's name changes, the edits are kept.</para>
+/// <para>Rejected alternative: A separate kind of entry in feeds. Every client would have to support that kind of
+/// entry.</para>
+/// <para>Rejected alternative: A new update for each change to the activity. The original announcement would stay in
+/// the feed beside the cancellation.</para>
+/// <para>Rejected alternative: Merging the staff's edits with the changes to the activity. If the two gave different
+/// dates, the server could not tell which is right.</para>
+/// </remarks>
 internal static partial class ActivityAnnouncement
 {
     private const int DigestLength = 20;

@@ -23,8 +23,13 @@ internal interface IRegistrationsKey
 /// secret. For what people do with their own registration it records neither the person nor the API key.
 /// </summary>
 /// <remarks>
-/// Queries for one person compare <c>activity || ''</c>, which no index serves. While the table is small, the index of activities looks as good to PostgreSQL
-/// as that of persons, and it would keep a plan that reads all participants for each new one.
+/// <para>Queries for one person compare <c>activity || ''</c>, which no index serves. While the table is small, the
+/// index of activities looks as good to PostgreSQL as that of persons, and it would keep a plan that reads all
+/// participants for each new one.</para>
+/// <para>Rejected alternative: Person ids in the event log, with the name erased. The id would still link the
+/// registration to everything else that the person did.</para>
+/// <para>Rejected alternative: An account (a <c>Person</c>) for each participant. Accounts can get permissions and are
+/// kept until somebody erases them.</para>
 /// </remarks>
 internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) : ISingleton
 {

@@ -7,6 +7,11 @@ using NetworkBackend.Places;
 namespace NetworkBackend.Agendas;
 
 /// <summary>Where an activity is. Pure.</summary>
+/// <remarks>
+/// If an activity takes place outside a centre's premises, the desk never guesses its town. If staff choose a centre as
+/// the venue but enter an address somewhere else, the desk rejects the form. The API accepts both a missing town and a
+/// conflicting address, and the organisation that owns the activity then gets a task to correct the location.
+/// </remarks>
 /// <param name="Shown">What people are told.</param>
 /// <param name="Host">The centre whose closings apply.</param>
 /// <param name="OnMap">The town in which people find it.</param>

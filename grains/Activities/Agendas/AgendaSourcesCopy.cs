@@ -11,6 +11,14 @@ namespace NetworkBackend.Agendas;
 /// one renews the copy, and the others use its result. Public responses of one version share that question (<see
 /// cref="VersionCheck"/>).
 /// </summary>
+/// <remarks>
+/// <para>Rejected alternative: A table with a row for each date. It would have to be regenerated whenever a centre's
+/// closed days change, and extended as time passes.</para>
+/// <para>Rejected alternative: Cancelling each date when a centre closes. It takes many writes that can stop halfway,
+/// and misses offerings that are added later.</para>
+/// <para>Rejected alternative: One grain that holds the agenda and is notified of changes. Readers on other silos could
+/// query it before it had learned of a change, and it would be a bottleneck.</para>
+/// </remarks>
 internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, TimeProvider clock)
     : IHouseSource,
         ISingleton,

@@ -13,7 +13,14 @@ namespace NetworkBackend.Agendas;
 /// Compares houses, names and offerings with what it last passed on. That is stored with all other data, so a restore
 /// is no change.
 /// </summary>
-/// <remarks>Reentrant, so that a request to look never waits for a pass. Only one pass runs at a time.</remarks>
+/// <remarks>
+/// <para>Reentrant, so that a request to look never waits for a pass. Only one pass runs at a time.</para>
+/// <para>A change to a centre or an offering can affect activities too, for example when the centre in which they take
+/// place moves. A background grain watches for such changes, and passes each one on to the affected activities, even
+/// after a crash.</para>
+/// <para>Rejected alternative: The centre's grain calls its activities. A crash halfway would leave some participants
+/// without a notification.</para>
+/// </remarks>
 [GrainType("house-watch"), Reentrant]
 internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clock, ILogger<HouseWatchGrain> log)
     : PollingGrain(clock),

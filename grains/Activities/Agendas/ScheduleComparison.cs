@@ -3,6 +3,16 @@ using NetworkBackend.Activities;
 namespace NetworkBackend.Agendas;
 
 /// <summary>Says what differs in an activity's coming occurrences. Both sides have the same moment, so the clock changes nothing.</summary>
+/// <remarks>
+/// <para>Many commands can change where and when participants should come, so no single command decides whom to notify.
+/// Instead, the server compares an activity's upcoming dates before and after every change. If they differ, it queues
+/// e-mails to participants and tasks for staff in the same transaction as the change. An e-mail's text is generated
+/// when it is sent, so two quick changes result in one up-to-date message.</para>
+/// <para>All fields of an activity's form are saved in one command, so that participants are never notified of a partly
+/// saved change.</para>
+/// <para>Rejected alternative: Storing what each participant was told. If a new release formatted addresses
+/// differently, the server would take that for a change and notify every participant.</para>
+/// </remarks>
 internal static class ScheduleComparison
 {
     public static ScheduleDifference Of(

@@ -12,6 +12,12 @@ namespace NetworkBackend.Evaluations;
 /// codes and registrations are stored separately from the answers, and only until the evaluation closes
 /// (docs/design/privacy.md#evaluations).
 /// </summary>
+/// <remarks>
+/// <para>Rejected alternative: Updating the results after every k answers. The last batch usually has fewer than k
+/// answers. Omitting it would lose them, and including it could reveal them.</para>
+/// <para>Rejected alternative: Adding random noise to the results. With ten participants, the results would be mostly
+/// noise.</para>
+/// </remarks>
 internal sealed class EvaluationTickets(IRegistrationsKey key, Registrants registrants, IReadModel readModel)
     : ISingleton
 {

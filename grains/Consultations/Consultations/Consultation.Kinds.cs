@@ -8,6 +8,14 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Consultations;
 
 /// <summary>What differs between the kinds of joint texts: who sees them, and which time limits apply.</summary>
+/// <remarks>
+/// <para>The three kinds of joint text (consultation responses, op-eds and notes for oral hearings) share one type of
+/// grain. For an oral hearing, the server records which organisations will speak, and not which people, so that no
+/// person's name enters the event log. The API leaves op-eds out of the change log and of unfiltered lists of
+/// consultations, because existing clients would present them as public consultations.</para>
+/// <para>Rejected alternative: A type of grain for each kind of joint text. Writing, amending and signing work in the
+/// same way for all kinds, so three grains would repeat the same commands and events.</para>
+/// </remarks>
 internal sealed partial record Consultation
 {
     [JsonIgnore]

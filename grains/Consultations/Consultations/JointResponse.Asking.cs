@@ -7,6 +7,21 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Consultations;
 
 /// <summary>A text that its lead finishes: the parties are asked at once, and a correction asks them again.</summary>
+/// <remarks>
+/// <para>Centres often do not agree on a text until the evening before the consultation's deadline. If signatures were
+/// due on a fixed, earlier date, it would then be too late to sign. In the usual workflow (<c>leadFinishes</c>), the
+/// lead therefore asks each party whether it endorses the text, and decides itself when to stop collecting answers. The
+/// lead can still correct the text during that time. The other workflow follows a fixed schedule, called a plan, and is
+/// supported because existing API clients rely on it.</para>
+/// <para>Rejected alternative: Keep signatures valid after a small correction. One word can reverse the meaning of a
+/// sentence, and signing again takes only two taps.</para>
+/// <para>Rejected alternative: Treat the lead as having signed when it asks the other parties to sign. Staff with the
+/// role editor can ask the parties, but only staff with the role leader may sign for a centre.</para>
+/// <para>Rejected alternative: Discard a party's refusal to sign when the text is corrected. The lead could get rid of
+/// a refusal by moving a comma.</para>
+/// <para>Rejected alternative: Omit refusals from the submitted letter if fewer parties sign than required, as the
+/// workflow with a plan does. The lead could hide every refusal by requiring the signatures of all parties.</para>
+/// </remarks>
 internal sealed partial record JointResponse
 {
     /// <summary>The stored choice. Decisions ask <see cref="Rules"/> what it means.</summary>

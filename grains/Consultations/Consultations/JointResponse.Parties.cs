@@ -9,6 +9,13 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Consultations;
 
 /// <summary>Who takes part, leads and speaks. No change of the parties changes the quorum.</summary>
+/// <remarks>
+/// <para>The quorum specifies the signatures that a joint text needs. The quorum does not change when a party joins or
+/// leaves, even if the remaining parties can no longer reach it. To protect critics of the text, the lead can remove a
+/// party only if that party has neither answered nor written anything.</para>
+/// <para>Rejected alternative: Lower the quorum when a party leaves. The lead could reach the quorum by getting critics
+/// to leave.</para>
+/// </remarks>
 internal sealed partial record JointResponse
 {
     private const int MostBesideLead = 200;

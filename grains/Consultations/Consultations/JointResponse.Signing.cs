@@ -8,6 +8,11 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Consultations;
 
 /// <summary>Verdicts and the quorum rule.</summary>
+/// <remarks>
+/// The grain rebuilds its state by replaying stored events under the current rules. Changing a rule about signatures
+/// could therefore change who counts as having signed an old response. To avoid that, introduce a new type of event,
+/// and apply the new rule only after such an event.
+/// </remarks>
 internal sealed partial record JointResponse
 {
     /// <summary>The state in which the plan last stopped the work; null if the lead has ended it since.</summary>

@@ -10,6 +10,20 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Consultations;
 
 /// <summary>Renders a response as files. For a submission it returns the exact bytes that were sent.</summary>
+/// <remarks>
+/// <para>A centre must be able to prove years later which file it sent to an authority, even if the server formats
+/// letters differently by then. The server therefore stores the file's exact bytes in the same way as an erasable text,
+/// and records their SHA-256 in the event log.</para>
+/// <para>At the desk, the lead first generates the final file, and later confirms that it was sent. The file becomes
+/// public only with that confirmation, so the lead can proofread it and still correct a mistake. Between the two steps,
+/// the API reports the file in the field <c>fixedFile</c> and leaves <c>state</c> unchanged, because existing clients
+/// would not understand a new state. If the database is restored from a backup made between the two steps, the desk
+/// asks the lead again to send the file.</para>
+/// <para>Rejected alternative: Store the bytes as PostgreSQL large objects or in the file system. Operators would have
+/// one more store to back up, and could lose it.</para>
+/// <para>Rejected alternative: Generate the file at each request. A later release would generate a file that differs
+/// from the submitted one.</para>
+/// </remarks>
 internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) : IScoped
 {
     private readonly Dictionary<ResponseFormat, Made> _made = [];

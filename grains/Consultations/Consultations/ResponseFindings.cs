@@ -23,6 +23,11 @@ internal sealed record KnownFinding(FindingId Id, FindingKind Kind);
 internal sealed record PlacedFinding(KnownFinding Finding, int? Section, OrganisationId? Centre);
 
 /// <summary>Scans texts for personal data when they are saved.</summary>
+/// <remarks>
+/// If a passage in a response looks like personal data, such as a telephone number, a person must confirm that it may
+/// be published. The event log records only a keyed hash (HMAC) of the confirmed passage. With a plain hash, somebody
+/// could recover a telephone number by hashing all possible numbers.
+/// </remarks>
 internal sealed class ResponseFindings(IFindingsKey key) : ISingleton
 {
     /// <summary>The maximum number of findings in a text. A text with more is a list of people and is refused.</summary>

@@ -4,6 +4,11 @@ using NetworkBackend.Callers;
 namespace NetworkBackend.Consultations;
 
 /// <summary>All texts that a joint response has ever had: the parts that they form, and what an erasure takes.</summary>
+/// <remarks>
+/// When staff search their organisation's joint texts, such as consultation responses, the server reads the history of
+/// every one. It uses no search index, because an index would be one more copy to erase. The search therefore gets
+/// slower as the organisation takes part in more joint texts.
+/// </remarks>
 internal sealed class TextInventory(JointResponse response, ImmutableArray<RecordedText> texts)
 {
     /// <summary>The texts that a party's staff may search, by part. The file only repeats other parts.</summary>

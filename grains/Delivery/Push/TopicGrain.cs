@@ -7,7 +7,20 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Push;
 
 /// <summary>Holds the latest version of a WebSub topic, and delivers it to the subscribers.</summary>
-/// <remarks>Reentrant, so that a slow subscriber does not delay the others. Deliveries run concurrently, but never twice for the same subscriber.</remarks>
+/// <remarks>
+/// <para>Reentrant, so that a slow subscriber does not delay the others. Deliveries run concurrently, but never twice
+/// for the same subscriber.</para>
+/// <para>The server is its own hub, for public feeds only.</para>
+/// <para>The hub stores only the <c>ETag</c> that each subscriber last received, and renders the feed when it delivers.
+/// A withdrawn text therefore never waits in a queue. Subscribers get a change within a second or two, and may get the
+/// same document twice. A subscription request is stored before the server answers <c>202</c>, so that a crash cannot
+/// lose it. Subscriptions are private, so they are kept outside the event log.</para>
+/// <para>Rejected alternative: The hub fetches its own feeds over HTTP. It would have to trust that its public host
+/// name leads back to this server.</para>
+/// <para>Rejected alternative: A queue of documents. After a day offline, a subscriber wants the current feed, and not
+/// yesterday's.</para>
+/// <para>Rejected alternative: A delivery for each event. Ten changes within a second need only one delivery.</para>
+/// </remarks>
 [GrainType("topic"), Reentrant]
 internal sealed partial class TopicGrain(
     Subscriptions subscriptions,

@@ -6,7 +6,24 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Webhooks;
 
 /// <summary>Every second, creates the deliveries for new changes, and calls the webhooks with deliveries that are due.</summary>
-/// <remarks>Reentrant, so that no pass waits for a server.</remarks>
+/// <remarks>
+/// <para>Reentrant, so that no pass waits for a server.</para>
+/// <para>The receiver of a webhook needs every change, in order, even if the server crashes or the receiver is down for
+/// days. One installation can have thousands of receivers.</para>
+/// <para>A delivery identifies the changed resource, but does not include its content, so a text that is withdrawn
+/// later never waits in a queue.</para>
+/// <para>Each delivery is a row in the database, and those rows are also the delivery log that the webhook's owner can
+/// read.</para>
+/// <para>Order is guaranteed only among deliveries about the same resource, so a delivery that the receiver rejects
+/// does not block deliveries about other resources.</para>
+/// <para>Signing secrets are derived from a key outside the database, so somebody who steals a copy of the database
+/// cannot forge a delivery.</para>
+/// <para>For each change, the server writes one row for every webhook that subscribes to that type of change.</para>
+/// <para>Rejected alternative: The whole resource in the body. It is outdated when delivered late, and personal data
+/// would have to be removed from queues.</para>
+/// <para>Rejected alternative: One cursor into the event log for each webhook, instead of a row for each delivery. One
+/// rejected delivery would block all later ones.</para>
+/// </remarks>
 [GrainType("dispatcher"), Reentrant]
 internal sealed partial class DispatcherGrain(
     DeliveryFanout deliveries,

@@ -12,6 +12,19 @@ namespace NetworkBackend.Webhooks;
 /// (docs/design/feeds.md#webhooks-with-a-selection). It only returns statements, so that they are written in one
 /// transaction with the caller's position.
 /// </summary>
+/// <remarks>
+/// <para>A partner often wants webhooks only for the items of one filtered feed. A webhook's filter is therefore given
+/// as the URL of a public feed or list. To decide whether a changed item matches, the server runs the same query that
+/// serves that URL. The server remembers which items have matched, and when one of them stops matching, it sends a
+/// delivery with <c>deleted: true</c>.</para>
+/// <para>Each filtered webhook costs a few queries for each batch of changes, so the design suits hundreds of such
+/// webhooks.</para>
+/// <para>Rejected alternative: Storing each item's labels, such as tags, in the change log, and filtering by them.
+/// Labels would not cover a filter by search words, or items that start or stop matching because their centre
+/// moves.</para>
+/// <para>Rejected alternative: A filter on the current state alone. A withdrawn item matches no filter, so the receiver
+/// would never learn of the withdrawal.</para>
+/// </remarks>
 internal sealed class SelectedDeliveries(
     IReadModel readModel,
     SelectedResources resources,

@@ -9,6 +9,15 @@ namespace NetworkBackend.Files;
 /// <summary>
 /// Stores files in the database, which all silos share and backups include. They can name people, so they are kept outside the journal and can be erased.
 /// </summary>
+/// <remarks>
+/// <para>A file is split into rows of 256 KiB, so it never has to be in memory as a whole. Smaller rows are slower, and
+/// larger ones need more memory.</para>
+/// <para>A stored version of a file never changes. Replacing a file creates a new revision of the update that it is
+/// attached to. The rules for the co-publishing centres' consent are the same as when the text changes.</para>
+/// <para>A separate process extracts a file's text, so a hostile PDF cannot crash the server.</para>
+/// <para>Rejected alternative: Overwriting a file. A joint report could be replaced without asking the other
+/// centres.</para>
+/// </remarks>
 internal static class FileTables
 {
     /// <summary>The columns of <see cref="Of"/>, for queries with the table alias <c>f</c>.</summary>

@@ -9,6 +9,20 @@ namespace NetworkBackend.Pictures;
 /// picture's outbox is written with it, so that feeds and caches follow also after a crash
 /// (docs/design/texts.md#attachments).
 /// </summary>
+/// <remarks>
+/// <para>One form can hold a text, files, a picture and the picture's description, which belong to different grains.
+/// They must be published together or not at all, even if the writer only previews the form, the server rejects it, or
+/// the server crashes.</para>
+/// <para>Uploads are stored at once, so that nobody has to choose a file twice, but they stay private until the form is
+/// saved. A picture's description is saved in the same transaction as the form.</para>
+/// <para>If the server crashes just after saving a picture's new description, feeds can show the old one for up to a
+/// minute. The audit log then attributes the change to the system instead of the writer.</para>
+/// <para>Uploading a new version of a file uses up a version number, even if the form is never saved.</para>
+/// <para>Rejected alternative: Saving the picture's description in a second transaction. A crash between the
+/// transactions would save the form but lose the description.</para>
+/// <para>Rejected alternative: Storing the description in the events of each item that shows the picture. Several items
+/// can show one picture, and each would have a copy to correct and erase.</para>
+/// </remarks>
 internal sealed class AltTextChange
 {
     private readonly List<Request> _requested = [];

@@ -12,7 +12,21 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Intake;
 
 /// <summary>Matches a centre's imported items and mirrored posts with its updates, and holds the proposals to merge duplicates.</summary>
-/// <remarks>Not reentrant, so that an item is looked up and recorded before the next one is handled.</remarks>
+/// <remarks>
+/// <para>Not reentrant, so that an item is looked up and recorded before the next one is handled.</para>
+/// <para>The server imports news from the feeds of the centres' own websites. Those feeds are unreliable: one post can
+/// change its URL and id, appear in several feeds, or lack a title. Yet no post may be imported twice, and a post that
+/// staff have withdrawn must not be imported again.</para>
+/// <para>Each imported post becomes an ordinary update. One grain for each centre imports the posts one at a time, so
+/// it recognises a duplicate even when two feeds deliver the same post at once. The event log records permanently which
+/// update each post became.</para>
+/// <para>A post that gets both a new URL and a very different text is imported as a new update.</para>
+/// <para>Rejected alternative: Recording an event each time a feed is polled. Most polls find nothing new.</para>
+/// <para>Rejected alternative: Imported items in lists of their own. Every feed, page and permission check would have
+/// to handle a second kind of news.</para>
+/// <para>Rejected alternative: Detecting duplicates by a similarity score alone. "open 10–14" and "open 10–15" would
+/// count as duplicates, although they give different hours.</para>
+/// </remarks>
 [GrainType("intake")]
 internal sealed partial class IntakeGrain(
     IJournal<CentreIntake, IntakeEvent> journal,

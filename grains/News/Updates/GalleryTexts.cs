@@ -11,6 +11,17 @@ namespace NetworkBackend.Updates;
 internal sealed record PictureHash(PictureId Id, string? Hash);
 
 /// <summary>Stores the caption and credit of each picture as a text of its own, so that they can be erased with it.</summary>
+/// <remarks>
+/// <para>A description (alternative text) says what a picture shows, so it is stored with the picture. A caption is a
+/// statement by the organisations that publish a news update, so it is part of that update and needs their consent. A
+/// caption can name the people in the picture, so deleting the picture erases its captions in every update. The public
+/// search ignores captions, so that nobody can use it to find pictures of a person.</para>
+/// <para>Pictures are shown below an update's text, so a writer cannot place one between two paragraphs.</para>
+/// <para>Rejected alternative: Store the caption with the picture. The picture's owner could change what other
+/// organisations have published, without their consent.</para>
+/// <para>Rejected alternative: Pictures within the text. The text would be harder to compare, merge and translate, and
+/// could make the reader's browser load a picture from another site.</para>
+/// </remarks>
 internal static class GalleryTexts
 {
     /// <summary>Matches the stored texts, for queries that leave them out.</summary>

@@ -4,6 +4,11 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Updates;
 
 /// <summary>Updates that are read from a centre's own website.</summary>
+/// <remarks>
+/// When a website corrects a post, the earlier text stops being public on this server, because the correction may have
+/// removed a person's name. The earlier text stays in the database until staff erase it, so that a broken or hijacked
+/// feed cannot destroy any data.
+/// </remarks>
 internal sealed partial record Update
 {
     /// <summary>

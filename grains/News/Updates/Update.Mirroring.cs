@@ -9,6 +9,18 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Updates;
 
 /// <summary>An update that a program keeps like a post of another website. Staff have the last word.</summary>
+/// <remarks>
+/// <para>A mirror may send a post that the server has already imported, for example from a feed. The server recognises
+/// the post by its URL, and makes the new id an alias of the existing update. If it created a second update, feed
+/// readers would show the post twice, even if staff merged the two updates later. The alias is also written to the file
+/// <c>erased.log</c>, which survives a restore, so that the mirror cannot republish a removed post after a
+/// restore.</para>
+/// <para>Changes by staff take precedence over the mirror's. When the server ignores a mirror's request for that
+/// reason, it still responds with <c>200</c>, so that one edited post does not stop the mirror's nightly
+/// synchronisation.</para>
+/// <para>Rejected alternative: Merging the mirror's changes with those of staff. The merge could bring back a name that
+/// staff had removed.</para>
+/// </remarks>
 internal sealed partial record Update
 {
     /// <summary>Null unless it is mirrored.</summary>

@@ -7,6 +7,28 @@ namespace NetworkBackend.OpenDoors;
 /// have their own, which are shown until somebody changes or confirms one
 /// (docs/design/site.md#telephone-number-and-address). Pure.
 /// </summary>
+/// <remarks>
+/// <para>A centre's profile and its opening hours are two API resources, and programs can write a telephone number and
+/// an address to both. If each resource kept its own values, people could ring an old number.</para>
+/// <para>Only the profile stores these values, and the opening hours read and write them there. A change through the
+/// profile also changes the <c>ETag</c> of the opening hours, so that an outdated <c>PUT</c> cannot bring the old
+/// number back.</para>
+/// <para>Early releases stored a separate telephone number and address in the opening hours. Pages show such a legacy
+/// value until somebody changes it through either resource, and it cannot be erased from the event log. An export of
+/// the centre's profile contains the profile's own value, even while pages show the legacy value.</para>
+/// <para>Saving opening hours with a new number writes first to the profile and then to the hours. A crash in between
+/// can save the new number without the opening times that came with it. The client gets no response in that case, and
+/// repeats its request.</para>
+/// <para>If the server crashes just after a change to the profile, the opening hours can keep the old number or
+/// address, and the old <c>ETag</c>, for about a minute.</para>
+/// <para>Rejected alternative: A migration that keeps one of the two stored values. The server cannot know which value
+/// is right, and the other one would be lost.</para>
+/// <para>Rejected alternative: Storing the values in both the profile's grain and the opening hours' grain. Every
+/// telephone number would stay in the event log, and a crash could leave the copies inconsistent.</para>
+/// <para>Rejected alternative: One grain for the profile and the opening hours. The profile's <c>ETag</c> would change
+/// whenever staff confirmed that the hours are still correct. The two grains' existing event streams would also have to
+/// be merged.</para>
+/// </remarks>
 internal static class HoursContact
 {
     /// <summary>The contact details that people see.</summary>

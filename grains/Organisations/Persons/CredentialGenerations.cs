@@ -4,7 +4,11 @@ using NetworkBackend.Members;
 namespace NetworkBackend.Persons;
 
 /// <summary>Says which of a person's credentials still count in one organisation.</summary>
-/// <remarks>Each credential carries the generation in which it was made, so one event ends them all, whatever the clocks say.</remarks>
+/// <remarks>
+/// Each credential carries the generation in which it was made, so one event ends them all, whatever the clocks say.
+/// A restore repeats that event. A session inherits the generation of its link or passkey, so a sign-in that is under way ends too.
+/// Revoking each key would not be enough: an intruder could make a new one meanwhile, and a crash would leave some working.
+/// </remarks>
 internal sealed record CredentialGenerations(OrganisationId Organisation)
 {
     /// <summary>The generation of new credentials. Sessions, passkeys and sign-in links count only in this one.</summary>

@@ -14,6 +14,21 @@ internal sealed record ClockLimits(TimeSpan Jump, TimeSpan Downtime)
 }
 
 /// <summary>Compares this silo's clock with the last trusted time, which is in the database. A doubted time is never stored there.</summary>
+/// <remarks>
+/// <para>A wrong system clock could trigger deadlines and erase data too early. So each silo stores the current time in
+/// the database every minute, and compares its clock with that time before it acts on a deadline or deletes old data.
+/// The server cannot tell a wrong clock from a long downtime. If the clock is more than 30 days ahead of the stored
+/// time, the server therefore keeps serving requests, but postpones deadlines and deletions for a day, or until the
+/// operator confirms the time. That day is measured with the monotonic clock, which a change of the system's time does
+/// not affect.</para>
+/// <para>The stored time also tells the server that it has been down. Participants who missed a deadline during the
+/// downtime, such as for accepting a seat, then get more time. Other deadlines are not extended, because staff can
+/// repair the effects of missing them.</para>
+/// <para>Rejected alternative: Refuse to start when the clock is far ahead. After a long downtime, the site would stay
+/// unavailable although the clock is right.</para>
+/// <para>Rejected alternative: Postpone deletions until the operator confirms the time, however long that takes. If the
+/// operator missed the warning, the server would keep participants' names indefinitely.</para>
+/// </remarks>
 internal sealed partial class ClockWatch(
     IReadModel readModel,
     IEventStore store,

@@ -7,7 +7,19 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Shared.Calendars;
 
 /// <summary>Activates the grains that have a deadline before the next sweep, so that their timers are on time.</summary>
-/// <remarks>Reentrant, so that a second start during a long sweep does not wait.</remarks>
+/// <remarks>
+/// <para>Reentrant, so that a second start during a long sweep does not wait.</para>
+/// <para>Many things must happen at a certain time: a scheduled update is published, the offer of a seat to somebody on
+/// a waiting list expires, or a consultation closes. Orleans' reminders (persistent timers) are a poor fit, because
+/// they are not written in the same transaction as the events, and repeat at most once a minute.</para>
+/// <para>Deadlines are therefore part of a grain's state. The transaction that writes a grain's events also copies the
+/// grain's next deadline into the table <c>due</c>. Once a minute, a single reminder wakes the grains that have a
+/// deadline within three minutes, and those grains set in-memory timers for the exact time. Waking a grain twice has
+/// the same effect as waking it once.</para>
+/// <para>After a crash, a scheduled action runs at most a minute late.</para>
+/// <para>Rejected alternative: A reminder for each deadline. The time would be stored twice, and a crash between the
+/// two writes would leave them different.</para>
+/// </remarks>
 [GrainType("alarm"), Reentrant]
 internal sealed partial class DeadlineGrain(IReadModel readModel, TimeProvider clock, ILogger<DeadlineGrain> log)
     : PollingGrain(clock),

@@ -9,8 +9,12 @@ namespace NetworkBackend.Shared.Installations;
 
 /// <summary>Derives this server's ids from the ids that clients use for their own posts and uploads.</summary>
 /// <remarks>
-/// Ids are salted, because the id of a picture for members is all that protects it. The salt is in the database and not
-/// among the secrets: those can be replaced, which would double every post.
+/// <para>Ids are salted, because the id of a picture for members is all that protects it. The salt is in the database
+/// and not among the secrets: those can be replaced, which would double every post.</para>
+/// <para>The server derives the id of each mirrored update or upload from a salted hash of two values: the organisation
+/// that owns it, and its id on the other website. Every request about one post therefore reaches the same grain, and
+/// the server can recognise an erased post without keeping any of its content. The id on the other website can contain
+/// the post's title, so that id is erased together with the post's texts.</para>
 /// </remarks>
 [GrainType("external-ids"), StatelessWorker, Reentrant]
 internal sealed class ExternalIds(IReadModel readModel) : Grain, IExternalIds

@@ -8,6 +8,15 @@ namespace NetworkBackend.Shared.Journals;
 /// valid (docs/design/privacy.md#texts-beside-events). Whoever reads events gets them with their texts, or with empty
 /// ones if they were erased.
 /// </summary>
+/// <remarks>
+/// <para>Rejected alternative: Declaring an explicit hash field for each text in every type of event, even for items
+/// with many texts. All code that uses those events would have to fetch the texts by their hashes. For activities and
+/// profiles, the event log instead moves the texts out of an event when it is written, and puts them back when it is
+/// read.</para>
+/// <para>Rejected alternative: Encrypting texts with a key for each event. Nobody could query them with SQL.</para>
+/// <para>Rejected alternative: Editing the stored events. The hash chain would no longer match its anchors, the hashes
+/// that are kept outside the database to detect tampering.</para>
+/// </remarks>
 internal sealed class EventTexts
 {
     /// <summary>How the payload of an event with texts begins. The hash of the texts follows.</summary>

@@ -7,6 +7,14 @@ using NetworkBackend.Versions;
 namespace NetworkBackend.Shared.Journals;
 
 /// <summary>Queries the read model. It includes everything that was acknowledged.</summary>
+/// <remarks>
+/// <para>PostgreSQL has no planner statistics for a table that was just filled, and SQLite never gathers any. The
+/// queries for lists are therefore written so that the planner has only one reasonable plan: they first read a limited
+/// number of rows from one index, and only then join other tables. The tests of query plans, <c>WhatListsRead</c> and
+/// <c>ListingALargeNetwork</c>, run without <c>ANALYZE</c>.</para>
+/// <para>Rejected alternative: Let the planner choose the order of joins, and run <c>ANALYZE</c> regularly. After a
+/// large import, lists could be slow until the next <c>ANALYZE</c>.</para>
+/// </remarks>
 internal interface IReadModel
 {
     /// <summary>Returns the rows of a query, mapped by <paramref name="view"/>. Interpolated values become parameters.</summary>

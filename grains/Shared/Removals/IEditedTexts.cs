@@ -7,6 +7,10 @@ namespace NetworkBackend.Shared.Removals;
 /// The fields of a concept whose edits delete the texts that they replace. A restore empties only those from which words
 /// were removed. Pure, and found by type.
 /// </summary>
+/// <remarks>
+/// Rejected alternative: Writing the edited text to <c>erased.log</c>, so that a restore need not empty the field. The
+/// file would then contain personal data, which would have to be erasable too.
+/// </remarks>
 internal interface IEditedTexts<TState, TEvent>
 {
     /// <summary>True if some edits keep the earlier version, so that a later edit deletes several.</summary>

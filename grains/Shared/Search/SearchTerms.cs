@@ -11,6 +11,26 @@ namespace NetworkBackend.Shared.Search;
 /// type of a term: <c>t</c> a word in a title, <c>b</c> a word in a title or text, <c>u</c> a form of a word in a title, <c>c</c> a form of any word. Other
 /// letters mark metadata and permissions.
 /// </summary>
+/// <remarks>
+/// <para>The search must find a word in both written standards of Norwegian (Bokmål and Nynorsk), as part of a compound
+/// word, and when it is typed without æ, ø and å. It must also give the same results on SQLite and PostgreSQL.
+/// PostgreSQL's Norwegian stemmer does not match <c>høringssvar</c> (consultation response) with its plural
+/// <c>høringssvarene</c>, and SQLite has no Norwegian stemmer.</para>
+/// <para>The server has its own text analyser, which turns a text into search terms when the text is stored. The
+/// databases only look up those terms.</para>
+/// <para>Compound words are split with a lexicon. Where the lexicon does not help, the analyser uses letter statistics
+/// from the word list Norsk Ordbank (Språkbanken, CC BY 4.0). Queries are not split, because <c>strikkekveld</c>
+/// (knitting evening) must not find every text about a <c>kveld</c> (evening).</para>
+/// <para>Any change to the analyser needs a new compatibility level, and the server analyses all stored texts again
+/// when it first starts after that upgrade. The tests in <c>tests/unit/Shared/Search</c> print recall and precision for
+/// a set of queries whose expected results were labelled by a language model.</para>
+/// <para>Rejected alternative: Lucene.Net. Its index would be a separate data store, which would have to be kept
+/// consistent with the database.</para>
+/// <para>Rejected alternative: Trigrams. A search for <c>tur</c> (hike) would find <c>kultur</c> and
+/// <c>natur</c>.</para>
+/// <para>Rejected alternative: Vector similarity. It needs an embedding model, and cannot show why a result
+/// matched.</para>
+/// </remarks>
 internal static class SearchTerms
 {
     /// <summary>

@@ -5,6 +5,10 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.UnsavedTexts;
 
 /// <summary>The unsaved forms in which people were editing the texts of a stream, and so have copies of them.</summary>
+/// <remarks>
+/// Rejected alternative: Deleting colleagues' unsaved forms. It is simple, but every edit of an offering erases its
+/// earlier text, and would therefore delete the colleagues' unsaved work on it.
+/// </remarks>
 internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent) : ICopiesOfTexts
 {
     /// <summary>Deletes the forms, if nothing is left to edit, or if the erased words are no longer known.</summary>

@@ -9,6 +9,18 @@ using Orleans.Concurrency;
 namespace NetworkBackend.UnsavedTexts;
 
 /// <summary>Keeps the texts that staff have typed into forms but not yet saved.</summary>
+/// <remarks>
+/// <para>Staff must not lose what they have typed when they switch devices, lose their connection, or are signed out.
+/// The browser therefore sends a form's changed fields to the server a second after typing stops. The server keeps this
+/// unsaved text in a table outside the event log. Each opened page gets its own row, so that two browser windows never
+/// overwrite each other's text.</para>
+/// <para>Files, passwords and participants' details are never stored as unsaved text. Restoring a backup also restores
+/// the unsaved text in it, so the desk may offer to recover text that the writer has since saved or discarded.</para>
+/// <para>Rejected alternative: Unsaved text in the event log. Every pause in typing would add an event that is stored
+/// forever.</para>
+/// <para>Rejected alternative: Only the browser's storage. The text would not be available on another device, and the
+/// next person at a shared computer could read it.</para>
+/// </remarks>
 [GrainType("unsaved-texts"), StatelessWorker, Reentrant]
 internal sealed class UnsavedTextGrain(
     IReadModel readModel,

@@ -18,6 +18,10 @@ internal sealed record Segment(int From, string Text, string Space = " ")
 /// Splits Markdown into sentences. In doubt a sentence goes on: a missed end costs a question to a person, but a false
 /// one lets a merge join the halves of two people's sentences.
 /// </summary>
+/// <remarks>
+/// The merge can go wrong if the server mistakes an unknown abbreviation before a capital letter for the end of a
+/// sentence. The desk therefore shows the merged text before the lead accepts an amendment.
+/// </remarks>
 internal static partial class SentenceSplitter
 {
     private const string Openers = "*_«\"“‘'([";

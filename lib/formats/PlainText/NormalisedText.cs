@@ -8,8 +8,10 @@ namespace NetworkBackend.Shared.Texts;
 /// white space except Markdown's hard line breaks. Offsets count UTF-16 code units, as in .NET and JavaScript.
 /// </summary>
 /// <remarks>
-/// Two or more spaces before a continued line are a hard line break, and become exactly two. Elsewhere, white space at the end of a line has no meaning, and
-/// editors add and remove it automatically.
+/// <para>Two or more spaces before a continued line are a hard line break, and become exactly two. Elsewhere, white
+/// space at the end of a line has no meaning, and editors add and remove it automatically.</para>
+/// <para>Rejected alternative: Also removing the two spaces at the end of a line. The line break would disappear,
+/// although nobody had edited the text.</para>
 /// </remarks>
 internal sealed record NormalisedText
 {

@@ -7,6 +7,10 @@ namespace NetworkBackend.Html.Converting;
 /// Writes labels such as "b)", "IV." and "2.1" into the text of their items. Markdown has only "1.", and texts refer to
 /// their items by label.
 /// </summary>
+/// <remarks>
+/// The desk reads the labels of a pasted list from the HTML on the clipboard, which does not always describe them
+/// exactly. "a)" can become "a.", and a label that a web page draws with CSS is lost.
+/// </remarks>
 internal static partial class ListLabels
 {
     private const string Labelled = "data-label-in-text";

@@ -53,6 +53,23 @@ internal sealed record ListFile(string Text, string Name, ImmutableArray<string>
 }
 
 /// <summary>Reads files from spreadsheets and Word.</summary>
+/// <remarks>
+/// <para>Staff can import a list of their centre's offerings (its regular services, such as weekly groups) from Excel
+/// or Word. In these files, they strike out offerings that have ended, and hide columns with private notes. With a
+/// library that returns only the cells' values, the import would publish the ended offerings and the notes. The files
+/// are also compressed, and one of 65 kB can expand to 19 MB of empty rows.</para>
+/// <para><c>lib/offering-lists/</c> therefore streams the XML of these files itself, and skips hidden content and empty
+/// rows. It converts each file to tab-separated text, in which <c>~~text~~</c> marks struck-out text and <c>←</c> marks
+/// a merged cell. A table that staff paste into the form is tab-separated text too, so the same parsing rules apply to
+/// both. The server stores nothing between showing a preview of the import and publishing the offerings.</para>
+/// <para>Rejected alternative: ExcelDataReader (3.6). It reports merged cells, heights of rows and widths of columns,
+/// and reads <c>.xls</c>. It does not report fonts, so struck-out rows would be published. Detecting those rows would
+/// take a second parser for the same cells, and Word files need a parser of their own anyway.</para>
+/// <para>Rejected alternative: The Open XML SDK. It loads at least a whole row, the styles and the shared strings into
+/// memory as object trees.</para>
+/// <para>Rejected alternative: Putting the parsers in the project <c>grains</c>. <c>web</c> may not reference that
+/// project. It would have to call a grain, which would send each file to a silo for work that needs no state.</para>
+/// </remarks>
 internal static class ListFiles
 {
     /// <summary>In bytes.</summary>

@@ -9,6 +9,18 @@ namespace NetworkBackend.Silo.Engine.Probes;
 /// Gives Orleans' client the silos that respond. By itself, the client leaves a silo only when its connection breaks, which that of a hanging process never
 /// does. When a silo is missing from this list, the client closes the connection and sends the calls for its grains through the others.
 /// </summary>
+/// <remarks>
+/// <para>A hanging process keeps both its connections and its DNS name, so one hanging silo would block some of the
+/// grain calls that each page needs.</para>
+/// <para>Each gateway therefore resolves the names in <c>--silos</c> and probes each silo every two seconds. The
+/// gateway uses the silos that answer and that no other silo has declared dead.</para>
+/// <para>Calls that were already under way through a hanging silo time out.</para>
+/// <para>When a connection between a gateway and a silo ends, that silo's responses to the gateway are delayed by up to
+/// two seconds. If a firewall drops the connection silently, those responses are lost until the gateway next connects
+/// to that silo.</para>
+/// <para>Rejected alternative: Asking a grain for the list of live silos. The gateway cannot choose which silo a call
+/// goes through, so this call could itself go to the hanging silo.</para>
+/// </remarks>
 internal sealed partial class RespondingSilos(
     NamedSilos named,
     TimeProvider clock,

@@ -8,6 +8,17 @@ namespace NetworkBackend.Silo.Engine.Probes;
 /// Asks one silo whether it runs, for one caller at a time. It keeps a connection to the gateway port beside that of Orleans, so a network fault that
 /// leaves open connections silent is noticed too. <see cref="ProbeResponder"/> is the other side.
 /// </summary>
+/// <remarks>
+/// <para>A silo that cannot reach the database still answers probes, so gateways keep using it. It serves what it has
+/// in memory.</para>
+/// <para>A probe calls no grain, so it cannot detect a silo that answers on the network but no longer runs grains. Only
+/// the other silos can detect that.</para>
+/// <para>Rejected alternative: A probe that only opens a connection. The kernel accepts connections even when the
+/// process hangs.</para>
+/// <para>Rejected alternative: Checking the silos' <c>/health/ready</c>, or listing only ready Kubernetes pods in DNS.
+/// During a database outage no silo is ready, so the gateway would have none to call. DNS also lags by up to 30
+/// seconds.</para>
+/// </remarks>
 internal sealed class SiloProbe(IPEndPoint silo) : IDisposable
 {
     private Socket? _socket;

@@ -8,6 +8,20 @@ namespace NetworkBackend.Silo.Storage.Appending;
 /// What a batch builds on: the end of the event log, and the events whose hashes its own include. It is read in the round trip that takes the lock, or assumed
 /// from what this process wrote last (docs/design/storage.md#the-time-under-the-lock).
 /// </summary>
+/// <remarks>
+/// <para>Only one batch of writes can commit at a time, so the lock on the event log must be held briefly. Part of the
+/// work under the lock has to happen in the silo: each event has a keyed hash that covers the hash of the previous
+/// event in its stream, and only the silos have the key.</para>
+/// <para>A batch takes two round trips to the database. The first takes the lock and reads the last event of the
+/// affected streams. The second sends all statements together with <c>COMMIT</c>.</para>
+/// <para>A silo can skip the first round trip if it committed within the last second, and no other silo is writing. The
+/// silo assumes that the log still ends with its own last event, and the database rejects the batch if that is
+/// wrong.</para>
+/// <para>When the database rejects a write as a duplicate, or as based on an outdated state, the harmless error
+/// <c>NB001</c> can appear in PostgreSQL's log.</para>
+/// <para>Rejected alternative: Hashes computed by the database. Anybody who can change the log would then have the key,
+/// and could forge matching hashes.</para>
+/// </remarks>
 internal sealed class BatchBasis
 {
     private readonly StreamHeads cache;

@@ -5,6 +5,10 @@ using NetworkBackend.Silo.Storage.Databases;
 namespace NetworkBackend.Silo.Storage.Appending;
 
 /// <summary>Writes items in one transaction, and in one round trip: all of them, or none if one fails.</summary>
+/// <remarks>
+/// Rejected alternative: Writing the search index once for the whole batch. It saves little time, and two texts in one
+/// batch could be given the same row number in the index.
+/// </remarks>
 internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis basis, byte[] key, IInserts inserts)
 {
     private readonly AppendResult[] results = new AppendResult[items.Count];

@@ -7,6 +7,12 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// The mark with which a silo that misses commits stops the others. It replaces the holder in <c>journal_head</c>,
 /// which every append checks. Only the incomplete database has it, so a complete primary needs no repair.
 /// </summary>
+/// <remarks>
+/// <para>If a failover has lost commits, the first silo that notices sets a flag in the database. The flag stops all
+/// silos until the operator accepts the loss by starting one silo with <c>--restored</c>.</para>
+/// <para>Rejected alternative: Report lost commits to the other silos by a grain call. A silo that is down or starting
+/// would miss the call.</para>
+/// </remarks>
 internal static class CommitLoss
 {
     public const string Holder = "commits-lost";

@@ -9,6 +9,13 @@ internal sealed record ConnectionLimits(int Available, bool IsBehindPooler, int 
 /// <summary>
 /// The most connections of a process, beside the one for its lock (docs/design/cluster.md#connections).
 /// </summary>
+/// <remarks>
+/// <para>Small managed databases allow 20 connections, often behind PgBouncer. If reads used them all, writes and
+/// backups would fail. So the server reads PostgreSQL's limits when it starts, and shrinks its connection pools to fit.
+/// The server must be restarted to notice a changed limit.</para>
+/// <para>Rejected alternative: Connection pools of a fixed size. A size that suits a large database would exceed a
+/// small one's limit, and the operator would find out only under load.</para>
+/// </remarks>
 internal sealed record PoolSizes(int Reads, int Writes)
 {
     /// <summary>PgBouncer's <c>default_pool_size</c>.</summary>

@@ -4,6 +4,13 @@ using Npgsql;
 namespace NetworkBackend.Silo.Storage.Databases;
 
 /// <summary>An advisory lock in a session of its own. PostgreSQL releases it with the connection, which ends with the process.</summary>
+/// <remarks>
+/// <para>If the connection string names several hosts, only the connection that holds the lock searches for the
+/// primary, and all other connections use the host that it finds. Queries that are still running on the former primary
+/// are not cancelled, and end at their usual time-out.</para>
+/// <para>Rejected alternative: Let the driver choose a host for each connection. The driver keeps trying the first host
+/// in the list, and requests wait whenever that host does not answer.</para>
+/// </remarks>
 internal sealed class PostgresLock : IProcessLock
 {
     /// <summary>A notification here counts as a broken lock, except for the session that its payload names.</summary>

@@ -9,6 +9,17 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// <param name="connection">The connection, used by this session only.</param>
 /// <param name="hasNoTimeLimit">True for statements without a time limit.</param>
 /// <param name="held">The lock of this process, if it has one.</param>
+/// <remarks>
+/// <para>With a synchronous standby, a commit waits until the standby has received it. Npgsql, the PostgreSQL driver,
+/// normally cancels that wait after its <c>Command Timeout</c>, and then reports success, although a failover could
+/// lose the commit.</para>
+/// <para>The server therefore sends <c>COMMIT</c> without the driver's time-out. If the commit takes too long, the
+/// server leaves it running and tells the caller that the outcome is unknown.</para>
+/// <para>Writes of Orleans' own data (snapshots, reminders and cluster membership) never wait for the standby, because
+/// losing them does no harm.</para>
+/// <para>Rejected alternative: Keep the driver's time-out, and only check for PostgreSQL's warning. Every write that
+/// timed out would become visible to readers before any standby had it.</para>
+/// </remarks>
 internal sealed class PostgresSession(
     NpgsqlConnection connection,
     NpgsqlTransaction transaction,

@@ -4,6 +4,19 @@ using NetworkBackend.Silo.Storage.Databases;
 namespace NetworkBackend.Silo.Storage.Schema;
 
 /// <summary>Migrates a database to the schema of this server, or refuses it.</summary>
+/// <remarks>
+/// <para>The server creates Orleans' tables and queries itself, as part of its own schema. It does not use Orleans'
+/// setup script for PostgreSQL, whose table of grain states has no unique key. With that script, two concurrent first
+/// writes can insert two rows for one grain, which can then never be activated again. The server's replacement queries
+/// must behave as Orleans expects, so compare them with the source of Orleans' ADO.NET providers before each upgrade of
+/// Orleans.</para>
+/// <para>The server applies its migrations when it starts, in one transaction. A released migration has a checksum and
+/// never changes, so a correction needs a new migration.</para>
+/// <para>Migrations that raise the compatibility level or rebuild the read model are applied only while no other server
+/// runs. Older servers tolerate all other migrations, which allows a rolling upgrade.</para>
+/// <para>Rejected alternative: Orleans' scripts. They allow duplicate rows for one grain, and Orleans has no SQLite
+/// scripts for cluster membership or reminders.</para>
+/// </remarks>
 internal sealed class Migrations(IDatabase database, ImmutableArray<Script> scripts, TimeProvider clock)
 {
     /// <summary>

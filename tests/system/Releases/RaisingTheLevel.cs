@@ -6,6 +6,15 @@ using NetworkBackend.Silo.Storage.Schema;
 namespace NetworkBackend.Tests.Releases;
 
 /// <summary>Releases of one compatibility level can share a cluster, so they must store and send the same.</summary>
+/// <remarks>
+/// <para>Rejected alternative: New features that stay off until all servers are upgraded. The code would need both the
+/// old and the new behaviour of each changed rule, and the read model would have to be rebuilt while writes continue.
+/// An installation with one server would still have downtime.</para>
+/// <para>Rejected alternative: Orleans' interface versions (<c>[Version]</c>). They route a call to a compatible silo,
+/// but do not make the values in calls, stored events or table rows compatible.</para>
+/// <para>Rejected alternative: Two clusters on one database. Each grain would be active in both clusters, and the two
+/// instances' writes would conflict.</para>
+/// </remarks>
 [Collection("releases")]
 public class RaisingTheLevel
 {

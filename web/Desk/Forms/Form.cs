@@ -30,6 +30,17 @@ internal interface IFormModel<T> : IFormModel
 /// The fields of something that several people edit, with their stored values. Its inputs, unsaved text, merging and the
 /// question about personal data follow from them. It is built for each request.
 /// </summary>
+/// <remarks>
+/// <para>Each text field at the desk needs a length limit, recovery of unsaved text, merging of simultaneous edits, a
+/// version history and a check for personal data. If each of these features had its own list of fields, the lists would
+/// drift apart.</para>
+/// <para>The desk keeps unsaved text for fields that use the Razor component <c>&lt;Input&gt;</c>, but not for a plain
+/// HTML <c>&lt;input&gt;</c>. Fields for participants' details must therefore use a plain <c>&lt;input&gt;</c>.</para>
+/// <para>Rejected alternative: Inserting unsaved text into the HTML after the page is rendered. This would work without
+/// special components, but needs an HTML parser. The parser would know neither the fields' length limits nor which
+/// fields are public.</para>
+/// <para>Rejected alternative: Razor's form binding. It supports neither merging nor versions.</para>
+/// </remarks>
 public abstract class Form
 {
     /// <summary>The <see cref="Field.Fold"/> of fields that the page places itself, or leaves out.</summary>

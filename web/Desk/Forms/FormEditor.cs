@@ -32,6 +32,15 @@ internal sealed record Edit(DeskRequest Request, long Expected, ImmutableArray<A
 }
 
 /// <summary>Saves the forms of what several people edit. A form that is not saved is shown again with all its input.</summary>
+/// <remarks>
+/// <para>Each form includes the version of the item that the writer began to edit, so the server needs no session state
+/// to detect a conflict. The form can therefore be submitted after a server restart, to another gateway, and without
+/// JavaScript.</para>
+/// <para>The desk validates and saves only the fields that the person changed, so a stored value that is no longer
+/// valid does not prevent them from saving other fields. If a request does not say which submit button was pressed, as
+/// can happen with the Enter key, the desk saves a draft but never publishes it. A request that names an unknown button
+/// gets <c>422</c>.</para>
+/// </remarks>
 internal sealed class FormEditor(
     IGrainFactory grains,
     PageRenderer renderer,

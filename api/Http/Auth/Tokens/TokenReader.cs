@@ -8,6 +8,23 @@ using NetworkBackend.Api.Http.Problems;
 namespace NetworkBackend.Api.Http.Auth.Tokens;
 
 /// <summary>Validates signed tokens (RFC 7519, RFC 9068).</summary>
+/// <remarks>
+/// <para>Every caller can use an API key. An operator can also configure identity providers whose tokens the server
+/// accepts (<c>--issuers</c>). A token that is issued to a program identifies an organisation by its Norwegian
+/// organisation number. Such a token never grants the role leader, so that only people can decide who acts for the
+/// organisation. Before a person can use tokens, they link their identity at the provider to their account on this
+/// server, in a request with their own API key. Operators always use API keys.</para>
+/// <para>Tokens let callers use Norway's public identity providers: municipalities' programs get tokens from
+/// Maskinporten, and some staff have an account at Ansattporten. API keys are still needed, because other users have
+/// neither, and a new installation has to work at once. A token's <c>sub</c> claim can be a national identity number,
+/// so the server stores only a keyed hash of a linked identity, and erases that hash when the person is erased.</para>
+/// <para>A revoked API key stops working with the next request, but a token is valid until it expires. To lock out a
+/// token's holder at once, remove the person's linked identity or role. For a program, remove the organisation number
+/// from its organisation. The server caches a provider's signing keys, so it accepts a withdrawn signing key for up to
+/// ten more minutes.</para>
+/// <para>Rejected alternative: Only an identity provider. Nobody could use an installation before its operator had a
+/// contract with a provider.</para>
+/// </remarks>
 internal sealed class TokenReader(
     ImmutableArray<Issuer> issuers,
     HttpClient http,

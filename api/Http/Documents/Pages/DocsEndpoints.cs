@@ -4,6 +4,10 @@ using NetworkBackend.Api.Http.Problems;
 namespace NetworkBackend.Api.Http.Documents.Pages;
 
 /// <summary>Serves the documentation as pages without scripts or external resources.</summary>
+/// <remarks>
+/// Rejected alternative: JavaScript that filters the reference's list of operations. A plain HTML form does the same
+/// job, and lets the pages' content security policy forbid all scripts.
+/// </remarks>
 internal static class DocsEndpoints
 {
     public static void MapDocs(this IEndpointRouteBuilder routes)

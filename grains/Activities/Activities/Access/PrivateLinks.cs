@@ -33,6 +33,12 @@ internal sealed record StoredLinks(StoredLink Own, StoredLink Seat, LinkKind Mai
 /// <summary>
 /// Derives the codes of private links from a secret. They are stored nowhere (docs/design/access.md#private-links).
 /// </summary>
+/// <remarks>
+/// <para>Rejected alternative: A counter instead of a salt. A restore would reset the counter, and the server would
+/// then issue a revoked link again.</para>
+/// <para>Rejected alternative: Random codes, stored only as hashes. Each e-mail would need a new link, which would
+/// invalidate the one that the person has saved.</para>
+/// </remarks>
 /// <param name="digest">A keyed hash, in hexadecimal digits.</param>
 internal sealed class PrivateLinks(Func<string, string> digest)
 {

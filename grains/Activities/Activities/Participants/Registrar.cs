@@ -23,6 +23,16 @@ internal sealed record NewParticipant(
 /// Makes registrations, and changes their seats. What people do with their own is recorded anonymously: only a table
 /// outside the event log links a registration to a person.
 /// </summary>
+/// <remarks>
+/// <para>Rejected alternative: Confirming a repeated sign-up without reserving a seat for it. More people could be
+/// promised a seat than there are seats. When only one seat is left, an observer could still tell whether a sign-up
+/// took it.</para>
+/// <para>Rejected alternative: Showing only "free", "few" or "full" instead of the number of free seats. API clients
+/// use the number. Anybody could also work it out by signing up groups of up to ten people until the activity is
+/// full.</para>
+/// <para>Rejected alternative: Merging the two registrations. A stranger who signed up in a person's name would get a
+/// link that can read or cancel that person's real registration.</para>
+/// </remarks>
 internal sealed class Registrar(
     ActivityRecorder activity,
     Registrants registrants,

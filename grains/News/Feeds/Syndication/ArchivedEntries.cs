@@ -9,6 +9,22 @@ namespace NetworkBackend.Feeds.Syndication;
 /// Shows updates as they were when they changed in a feed, so that an archive document never changes. Their earlier texts are computed from their own events.
 /// Entries that have left the feed since, redacted texts, and revisions that are no longer public are not shown.
 /// </summary>
+/// <remarks>
+/// <para>A feed reader that has been offline needs the entries that it missed. RFC 5005 defines archive documents for
+/// that purpose, and expects them never to change. Updates, however, can be revised or withdrawn.</para>
+/// <para>An archive covers a hundred consecutive changes to a feed, and shows each update as it was at the end of those
+/// changes. A later revision appears in a newer document.</para>
+/// <para>When an update is withdrawn, the archive in which it first appeared and all later archives get new URLs. The
+/// documents at the new URLs omit that update. The old URLs return <c>410</c>.</para>
+/// <para>Rendering an uncached archive takes a few hundred small queries.</para>
+/// <para>In two cases, a text disappears from an archive although the archive's URL stays the same: when staff erase an
+/// earlier revision, and when an imported or mirrored post is corrected. A feed reader that has already fetched the
+/// archive may keep the old text forever.</para>
+/// <para>Rejected alternative: Archives that cover a fixed range of entries, and show their current texts. Every
+/// revision of an old update would change an archive.</para>
+/// <para>Rejected alternative: Rewrite an archive when an entry changes. Clients never fetch an archive twice, so they
+/// would miss the change.</para>
+/// </remarks>
 internal sealed class ArchivedEntries(
     IEventStore store,
     IReadModel readModel,

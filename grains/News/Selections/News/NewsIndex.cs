@@ -8,6 +8,21 @@ namespace NetworkBackend.Selections.News;
 /// The labels of all updates of a feed, ordered by when they got them (docs/design/feeds.md#selections). Immutable: a
 /// change replaces a few blocks.
 /// </summary>
+/// <remarks>
+/// <para>A selection is a set of filters on a feed. It chooses updates by their labels, such as centres, tags and
+/// networks, and sorts them by the time when each update began to match. For example, an update that is published on
+/// Monday and tagged on Friday counts as Friday's news in a selection by that tag. The order thus depends on the
+/// filters, and no database index can provide it. SQL is also slow when a query combines two labels that are each
+/// common but rarely occur together.</para>
+/// <para>Each silo therefore keeps a bitmap index of all updates' labels in memory. The index contains no texts, so if
+/// a selection includes a text search (<c>q</c>), the database does that search.</para>
+/// <para>The size of the index does not depend on how many different selections are in use. The design suits hundreds
+/// of thousands of updates, but not tens of millions.</para>
+/// <para>Rejected alternative: A feed for each tag. It would add events to every publication, and could not combine
+/// several filters.</para>
+/// <para>Rejected alternative: The full-text index alone. It is sorted by publication date, so if a centre agreed to
+/// co-publish an older update, the update would appear far down that centre's list.</para>
+/// </remarks>
 internal sealed record NewsIndex
 {
     private const int MostRecent = 1000;
