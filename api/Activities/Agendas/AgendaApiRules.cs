@@ -1,4 +1,6 @@
+using NetworkBackend.Api.Feeds;
 using NetworkBackend.Api.Http.Documents;
+using NetworkBackend.Api.Selections;
 
 namespace NetworkBackend.Api.Agendas;
 
@@ -26,6 +28,69 @@ internal static class AgendaApiRules
             street address, or no address and the centre's town. Letter case and abbreviations such as "gt." do not matter.
             An activity without `location` follows the centre's closings unless its place names another street or town. An
             occurrence outside the usual opening hours is not cancelled, because groups often meet in the evening.
+            """
+        );
+
+    public static ApiRule Occurrences =>
+        new(
+            [AgendaOperations.ListAgenda],
+            """
+            Each item in the agenda is an occurrence, which is one meeting of a weekly offering or one day of an
+            activity. If an offering takes place several times on one day, the ids are numbered in order of time.
+
+            - An activity has one occurrence for each day of its programme, with that day's start and end times. Without
+              a programme it has a single occurrence, even if it lasts several days. An activity that has a month but no
+              exact date yet is left out.
+            - If one date of an offering needs sign-up, staff create an activity on that date, and name the offering in
+              its `offering` field. That activity replaces the date in the agenda, and the occurrence has the ids of
+              both the offering and the activity. If the offering meets several times that day, the activity replaces
+              the meeting that is nearest in time.
+
+            `forWhom` lists the target groups, and is empty if the occurrence is for everybody. The tag `pårørende` adds
+            the group `relatives`, and the tag `unge` adds `young-people`. For an activity, these two tags are the only
+            way to set `forWhom`.
+
+            Feeds and `agenda.ics` show the price and the target groups in the description of an entry. The calendars
+            that participants subscribe to, such as those under `/calendars/offerings` and `/calendars/appointments`,
+            show neither, because a participant's family may see the calendar.
+
+            Closing the centre for a day never cancels an activity. The organisers must cancel it themselves.
+
+            `guessed` is true if the server had to guess the place, for example from a misspelt name |
+
+            If an offering matches, you also get any activity that replaces one of its dates |
+
+            If staff gave no `reason` for a cancelled or uncertain date, the server generates one in Bokmål, Nynorsk or
+            English |
+            """
+        );
+
+    public static ApiRule Feeds =>
+        new(
+            [FeedOperations.GetActivityFeed, SelectionOperations.GetAgendaFeed],
+            """
+            An item's start and end times are in its title. Items have no `pubDate`, because websites would sort by it
+            and so change the order. Each date has its own `guid`, so that feed readers show next week's meeting of a
+            group as a new item.
+
+            Feeds have only the next date of each offering and activity. If you send `from`, feeds instead have each
+            item's first date in the requested period, even if that date has passed.
+
+            In feeds, a corrected entry keeps its id. If staff remove a date that a feed has already shown, the entry
+            stays in the feed, marked as cancelled, until the date has passed. Some feed readers never show corrections
+            of an entry that they already have.
+            """
+        );
+
+    public static ApiRule StatesInOtherFormats =>
+        new(
+            [AgendaOperations.ListAgenda],
+            """
+            | format | `ring-first` | `cancelled` |
+            |---|---|---|
+            | calendars | `TENTATIVE`, and "Ring først" in the title | `CANCELLED`, and `AVLYST:` before the title |
+            | `activities.rss` and the snippet for other websites | "Ring først:" before the title | "Avlyst:" before the title |
+            | structured data for search engines | left out | `EventCancelled` for an activity; for an offering, the next date that does take place is given instead |
             """
         );
 }

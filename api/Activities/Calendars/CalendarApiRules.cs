@@ -1,4 +1,5 @@
 using NetworkBackend.Api.Http.Documents;
+using NetworkBackend.Api.Selections;
 
 namespace NetworkBackend.Api.Calendars;
 
@@ -11,6 +12,18 @@ internal static class CalendarApiRules
             `/calendars/activities/{id}.ics` shows the activity under its real title. `/calendars/appointments/{id}.ics` is
             for a participant's own calendar, which others may see: it has only the title "Avtale" (appointment), the time
             and the place. `?lang=nn` or `en` selects the language of the text that the server generates.
+            """
+        );
+
+    public static ApiRule Changes =>
+        new(
+            [CalendarOperations.GetCalendar, CalendarOperations.GetCalendarOfCentre, CalendarOperations.GetCalendarOfNetwork, SelectionOperations.GetAgendaCalendar],
+            """
+            Cancelled activities remain listed for 30 days with `AVLYST:` before the title, postponed ones with
+            `UTSATT:`.
+
+            In iCalendar files, an entry's revision number (`SEQUENCE`) rises with each change. For an offering, the
+            number is derived from the time of the change in seconds, so two changes in the same second share a number.
             """
         );
 }

@@ -26,4 +26,19 @@ internal static class HubApiRules
             than 200 bytes.
             """
         );
+
+    public static ApiRule Protocol =>
+        new(
+            [HubOperations.AskHub],
+            """
+            Send a form-encoded request to `POST /websub`, without a key. The request needs `hub.mode` (`subscribe` or
+            `unsubscribe`), the feed's URL in `hub.topic`, and your own URL in `hub.callback`. Add `hub.secret` to get
+            signed deliveries.
+
+            The server responds with `202`, and then verifies the callback with `hub.challenge`. The subscriber gets the
+            whole feed immediately, and again within seconds after each change. Each delivery has the headers
+            `Content-Type` and `Link` (`hub`, `self`), and also `X-Hub-Signature: sha256=…` if you gave a secret. A
+            subscription expires unless you renew it by subscribing again.
+            """
+        );
 }
