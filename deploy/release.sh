@@ -3,6 +3,21 @@
 #   bash deploy/release.sh 1.2.0    the next version; begins it after the release
 #   bash deploy/release.sh --tags   only sets the tags of earlier releases that this repository lacks
 # Afterwards: git push --follow-tags
+#
+# Before the release:
+# Extend the scenario in tests/system/Releases/GoldenStory.cs so that it produces each new event type, and run bash
+# deploy/test.sh --long. Then run deploy/run.sh, deploy/test.sh and dotnet build with only the oldest supported SDK
+# installed, which global.json names. That SDK's compiler rejects some code that later compilers accept.
+#
+# Write the release notes in releases.md. Say what is new, and what users must do when they upgrade.
+#
+# The README's pictures in docs/pictures are screenshots of a fresh demo in English, at 1,100 × 1,060 pixels and reduced
+# to 256 colours. They show the front page, the tasks of the example centre Mjøsa, the example network, and Mjøsa's page
+# of the joint response at a zoom of 87 %.
+#
+# After the release, run the test ChangingEachReleasedField, which edits each released API field in turn. A newly
+# released field that is not a plain string, Boolean or enum needs a test value in
+# tests/integration/Gateway/Conventions/fields.json.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 

@@ -14,6 +14,15 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Silo.Demo;
 
 /// <summary>The file with the demo network. Fields that are not listed here are ignored.</summary>
+/// <remarks>
+/// <para><c>deploy/demo/network.json</c>: centres, networks, their history, and the basic examples; most tests load
+/// only this.</para>
+/// <para><c>deploy/demo/today.json</c>: extends <c>network.json</c> with news, tasks, participants and the leader; the
+/// default of <c>--demo</c>.</para>
+/// <para>A centre with <c>"example": true</c> has its items marked as examples, and gets "Eksempelleder" as its leader.
+/// Begin the centre's name with "Eksempel", because pages warn that a centre is fictional only if its name begins that
+/// way.</para>
+/// </remarks>
 internal sealed record DemoFile
 {
     private static readonly JsonSerializerOptions json = new(JsonSerializerDefaults.Web)

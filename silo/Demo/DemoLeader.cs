@@ -17,6 +17,8 @@ namespace NetworkBackend.Silo.Demo;
 /// the event log. Naming another centre "Eksempel" (example) does not give the link access to it.</para>
 /// <para>Rejected alternative: One key for several organisations. A leader of one organisation could rotate the key,
 /// receive its new secret, and so gain access to the other organisations.</para>
+/// <para>Each start with <c>--sign-in-link</c> prints a new one, for the example centres that "Eksempelleder" still
+/// leads. If the database does not have that person, no such link is printed.</para>
 /// </remarks>
 internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, TimeProvider clock)
 {

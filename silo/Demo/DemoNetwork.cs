@@ -18,6 +18,15 @@ namespace NetworkBackend.Silo.Demo;
 /// prefix, so only the centre's name shows that they are not real.</para>
 /// <para>Rejected alternative: A flag <c>example</c> on every item. Every page and feed would need code to show the
 /// flag, and other people's feed readers and calendars would not.</para>
+/// <para>The news is dated in the month in which the server first started. Activities and deadlines are on working days
+/// after that start.</para>
+/// <para>An example centre can invite another organisation to co-publish an update only if that organisation has staff,
+/// so that somebody can sign in and answer.</para>
+/// <para>Eksempelsenteret Midt is open around the clock, also on holidays.</para>
+/// <para>The titles of examples begin with "Eksempel:" or "Example:", also in feeds, calendars and the API. Some
+/// calendars hide the titles of events for privacy; in those, the location field says that an event is an example.
+/// Search engines are asked to skip the examples' pages, and their sign-up forms warn people not to enter real
+/// details.</para>
 /// </remarks>
 internal sealed class DemoNetwork(
     IGrainFactory grains,

@@ -4,6 +4,23 @@ using NetworkBackend.Web.Words;
 namespace NetworkBackend.Web.Layout;
 
 /// <summary>The links to the same page in other languages, as HTML. Each names its language in that language.</summary>
+/// <remarks>
+/// <para>For the site: the language in the URL's path: <c>/sentre</c> is Bokmål, <c>/nn/sentre</c> is Nynorsk, and
+/// <c>/en/sentre</c> is English. Pages link to their translations with <c>hreflang</c>.</para>
+/// <para>For the desk: the person's last choice, on every device and at each of their centres. The query parameter
+/// <c>?sprak=</c> (Norwegian for "language") changes the choice to <c>nb</c>, <c>nn</c> or <c>en</c>. An operator's
+/// choice is stored only in the browser.</para>
+/// <para>For sign-up, evaluation and the volunteers' check-in list: the value of <c>?sprak=</c>. Links on the site and
+/// in e-mails include this parameter.</para>
+/// <para>For e-mail to staff: the language that they use at the desk.</para>
+/// <para>For e-mail to participants, and their certificates: the language of the page on which they signed up. If
+/// somebody else registered them, the activity's language is used.</para>
+/// <para>For feeds and calendars: the value of <c>?lang=</c>. Links on English pages include this parameter.</para>
+/// <para>For error pages: the language in the URL, otherwise the browser's preferred language.</para>
+/// <para>Other text is shown as it was written, with a <c>lang</c> attribute for screen readers.</para>
+/// <para>When the desk is set to English, the default language of a new update, offering or activity is English. A
+/// joint response goes to Norwegian authorities, so it defaults to Bokmål or Nynorsk, whichever the centre uses.</para>
+/// </remarks>
 internal static class LanguageLinks
 {
     /// <summary>For people who cannot read the page. It is outside the menu, which they would have to find first.</summary>

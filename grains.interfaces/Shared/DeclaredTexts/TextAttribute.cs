@@ -3,7 +3,7 @@ namespace NetworkBackend.DeclaredTexts;
 /// <summary>How a text is entered.</summary>
 public enum TextKind
 {
-    /// <summary>In one line.</summary>
+    /// <summary>In one line. API clients can send line breaks in it, unless the grain refuses them.</summary>
     Line,
 
     /// <summary>In several lines.</summary>
@@ -75,12 +75,12 @@ public sealed class TextAttribute(int maxLength, ErasedBy erasedBy) : Attribute
     /// <summary>True if the public can read it, so that the desk checks it for personal data.</summary>
     public bool Public { get; init; }
 
-    /// <summary>True if the search finds its words.</summary>
+    /// <summary>True if the search finds its words in an activity, centre, network or consultation.</summary>
     public bool Searched { get; init; }
 
     /// <summary>
     /// True if null keeps it when the whole record is replaced, and an empty value removes it. Programs that were
-    /// written before the field existed then leave it alone.
+    /// written before the field existed then leave it alone. Set this on every new field.
     /// </summary>
     public bool KeptIfOmitted { get; init; }
 }

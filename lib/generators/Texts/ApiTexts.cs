@@ -7,6 +7,10 @@ namespace NetworkBackend.Generators.Texts;
 /// Gives a record of the API with <c>TextsOf</c> a property for each text of that contract which it lacks, and the
 /// methods that copy them.
 /// </summary>
+/// <remarks>
+/// Declare such a property yourself only if it needs a validation pattern or a different description in the API. You
+/// must then also write the code that copies its value between the API's record and the grain's.
+/// </remarks>
 [Generator(LanguageNames.CSharp)]
 public sealed class ApiTexts : IIncrementalGenerator
 {

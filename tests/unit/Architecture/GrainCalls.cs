@@ -7,6 +7,10 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Tests.Architecture;
 
 /// <summary>A grain that waits for a call which comes back to it waits for itself. This follows the calls in the compiled code.</summary>
+/// <remarks>
+/// That test does not evaluate <c>if</c> conditions, so it has an allowlist of cycles that appear in the code but
+/// cannot happen at run time.
+/// </remarks>
 public class GrainCalls
 {
     /// <summary>Calls that reach a grain of the caller's class, but never one that waits for them.</summary>

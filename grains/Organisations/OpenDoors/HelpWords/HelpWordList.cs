@@ -18,6 +18,11 @@ internal abstract record HelpWordsEvent;
 internal sealed record HelpWordsWritten(string Hash, DateTimeOffset At) : HelpWordsEvent;
 
 /// <summary>The state of the help words.</summary>
+/// <remarks>
+/// Centres can edit the list of these help words, but the default English words always work on English pages. To
+/// translate the advice that is shown for a help word, an editor switches the desk to English and edits the advice.
+/// Through the API, send the translation in <c>titleInEnglish</c> and <c>textInEnglish</c>.
+/// </remarks>
 internal sealed record HelpWordList
 {
     public static HelpWordList None { get; } = new();
