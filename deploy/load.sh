@@ -15,6 +15,8 @@ size give the same network. After an interruption, run it again: it continues wi
 larger size it adds what is missing. N updates are spread over 5 plus the square root of N centres, or over all
 if there are fewer. In that case, keep --centres the same when you run it again with more updates.
 
+The data cannot be removed again.
+
 The server returns 429 above its rate limits, and this script waits as long as the response says. To load faster,
 start a server without limits, on your own machine only:
 

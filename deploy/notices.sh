@@ -34,7 +34,10 @@ mkdir -p "$to"
   echo "The folder of each library has its licence text and further notices."
   printf '\nPlaces and postcodes\n'
   sed -n '/^# Sources:/,$s/^# //p' "$root/lib/places/Data/places.txt"
+  sed -n '/Source:/s/^# //p' "$root/lib/places/Data/names.txt"
   echo "Licences: https://creativecommons.org/licenses/by/4.0/ and https://data.norge.no/nlod/"
+  printf '\nCompound words\n'
+  echo "The search uses letter statistics from the word list Norsk Ordbank (Språkbanken), CC BY 4.0."
   sed -nE 's/^ *"path": "([^"]+)".*/\1/p' "$dependencies" | while read -r package; do
     add_package "${cache%/}/$package"
   done

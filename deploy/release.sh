@@ -11,6 +11,7 @@
 #
 # Write the release notes in releases.md. Say what is new, and what users must do when they upgrade.
 #
+# Renew the pictures if the pages have changed.
 # The README's pictures in docs/pictures are screenshots of a fresh demo in English, at 1,100 × 1,060 pixels and reduced
 # to 256 colours. They show the front page, the tasks of the example centre Mjøsa, the example network, and Mjøsa's page
 # of the joint response at a zoom of 87 %.
@@ -47,7 +48,7 @@ version=$(sed -n 's/.*<Version>\(.*\)<\/Version>.*/\1/p' Directory.Build.props)
 case "${1:-}" in
   --tags) tag_earlier; exit 0 ;;
   [0-9]*.[0-9]*.[0-9]*) next=$1 ;;
-  *) sed -n '2,5s/^# \{0,1\}//p' "${BASH_SOURCE[0]}" >&2; exit 2 ;;
+  *) sed -n '2,/^set /s/^# \{0,1\}//p' "${BASH_SOURCE[0]}" >&2; exit 2 ;;
 esac
 if [ "$next" = "$version" ] || [ "$(printf '%s\n' "$version" "$next" | sort -V | tail -n 1)" != "$next" ]; then
   echo "$next does not come after $version. If $version is out, run: bash deploy/release.sh --tags" >&2

@@ -14,7 +14,7 @@ namespace NetworkBackend;
 
 /// <summary>
 /// Resolves grains from their ids. Every key has a prefix that no number or GUID has, because grain storage parses
-/// hexadecimal keys as numbers (docs/design/storage.md#ids-and-names).
+/// hexadecimal keys as numbers.
 /// </summary>
 /// <remarks>
 /// <para>Orleans' grain storage identifies a row by the name of the state and the grain's key, and ignores the grain's

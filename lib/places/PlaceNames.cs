@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace NetworkBackend.Places;
 
-/// <summary>Finds the places that people name. docs/partners/places.md has the rules and the sources.</summary>
+/// <summary>Finds the places that people name. lib/places/README.md has the rules and the sources.</summary>
 internal static class PlaceNames
 {
     /// <summary>How many places are offered for a name that nobody has.</summary>

@@ -141,7 +141,7 @@ internal static class OrleansHosting
     /// Orleans casts no vote against a silo that sent a message within eight seconds. Two votes are needed, so that an isolated silo cannot declare others
     /// dead; with only two silos left, one vote is enough. A wrong decision costs time but no data, because the database enforces each grain's rules. After a
     /// crash of all silos, those without a heartbeat for nine seconds are considered dead, and a joining silo waits
-    /// that long (docs/design/cluster.md#roles).
+    /// that long.
     /// </summary>
     private static void Join(ISiloBuilder silo, ClusterSettings cluster)
     {

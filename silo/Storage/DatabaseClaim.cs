@@ -8,7 +8,7 @@ namespace NetworkBackend.Silo.Storage;
 
 /// <summary>
 /// The right of this process to use the database, alone or as part of a cluster
-/// (docs/design/cluster.md#the-lock-on-the-database). A lock that ends with the process prevents other starts. Every
+/// (docs/design/storage.md#the-lock-on-the-database). A lock that ends with the process prevents other starts. Every
 /// append checks the owner in <c>journal_head</c>, so a process that has lost the lock cannot record anything. It also
 /// compares the newest known event, so nothing is recorded on an older copy.
 /// </summary>

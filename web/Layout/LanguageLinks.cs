@@ -5,6 +5,7 @@ namespace NetworkBackend.Web.Layout;
 
 /// <summary>The links to the same page in other languages, as HTML. Each names its language in that language.</summary>
 /// <remarks>
+/// <para>The language is chosen as follows.</para>
 /// <para>For the site: the language in the URL's path: <c>/sentre</c> is Bokmål, <c>/nn/sentre</c> is Nynorsk, and
 /// <c>/en/sentre</c> is English. Pages link to their translations with <c>hreflang</c>.</para>
 /// <para>For the desk: the person's last choice, on every device and at each of their centres. The query parameter

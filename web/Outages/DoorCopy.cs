@@ -9,8 +9,8 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Outages;
 
 /// <summary>
-/// What a gateway keeps, so that it can say where to go while it reaches no data
-/// (docs/design/site.md#doors-during-an-outage). It only looks up what a grain has computed. Immutable.
+/// What a gateway keeps, so that it can say where to go while it reaches no data.
+/// It only looks up what a grain has computed. Immutable.
 /// </summary>
 /// <remarks>
 /// <para>People need a centre's address, telephone number and opening hours even during an outage of the database or

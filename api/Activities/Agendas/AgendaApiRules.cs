@@ -56,16 +56,16 @@ internal static class AgendaApiRules
 
             Closing the centre for a day never cancels an activity. The organisers must cancel it themselves.
 
-            `guessed` is true if the server had to guess the place, for example from a misspelt name |
+            `guessed` is true if the server had to guess the place, for example from a misspelt name.
 
-            If an offering matches, you also get any activity that replaces one of its dates |
+            If an offering matches `topic`, `tag`, `kind` or `q`, you also get any activity that replaces one of its dates.
 
             If staff gave no `reason` for a cancelled or uncertain date, the server generates one in Bokmål, Nynorsk or
-            English |
+            English.
             """
         );
 
-    public static ApiRule Feeds =>
+    public static ApiRule FeedEntries =>
         new(
             [FeedOperations.GetActivityFeed, SelectionOperations.GetAgendaFeed],
             """
@@ -86,6 +86,8 @@ internal static class AgendaApiRules
         new(
             [AgendaOperations.ListAgenda],
             """
+            Other formats show the states as follows:
+
             | format | `ring-first` | `cancelled` |
             |---|---|---|
             | calendars | `TENTATIVE`, and "Ring først" in the title | `CANCELLED`, and `AVLYST:` before the title |

@@ -17,7 +17,12 @@ internal static class CalendarApiRules
 
     public static ApiRule Changes =>
         new(
-            [CalendarOperations.GetCalendar, CalendarOperations.GetCalendarOfCentre, CalendarOperations.GetCalendarOfNetwork, SelectionOperations.GetAgendaCalendar],
+            [
+                CalendarOperations.GetCalendar,
+                CalendarOperations.GetCalendarOfCentre,
+                CalendarOperations.GetCalendarOfNetwork,
+                SelectionOperations.GetAgendaCalendar,
+            ],
             """
             Cancelled activities remain listed for 30 days with `AVLYST:` before the title, postponed ones with
             `UTSATT:`.

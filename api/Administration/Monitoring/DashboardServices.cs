@@ -6,7 +6,7 @@ using Orleans.Serialization.Configuration;
 namespace NetworkBackend.Api.Monitoring;
 
 /// <summary>
-/// Adds Orleans' dashboard to a process, or keeps it out (docs/design/cluster.md#what-operators-see).
+/// Adds Orleans' dashboard to a process, or keeps it out.
 /// </summary>
 /// <remarks>
 /// <para>Orleans' dashboard has no authentication, and could reveal who visits a centre. With <c>--dashboard</c>, the

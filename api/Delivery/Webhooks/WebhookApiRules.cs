@@ -55,7 +55,7 @@ internal static class WebhookApiRules
 
             - With `q`, you get a deletion for each corrected or withdrawn update that matches the other parameters but
               lacks the words.
-            - With a `tag` other than the [suggested ones](/docs/manual/partners/selections#tags), you get a deletion for
+            - With a `tag` other than the [suggested ones](/docs/manual/partners/feeds#tags), you get a deletion for
               each update that lost any tag outside the suggested ones, or was withdrawn while it had one.
             """
         );

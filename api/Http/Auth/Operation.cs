@@ -21,7 +21,7 @@ internal sealed record Operation(
     /// <summary>The permission that a key with scopes needs to see more than the public does; null if there is no more to see.</summary>
     public string? PermissionForMore { get; init; }
 
-    /// <summary>The rate limit tokens that it costs. One for data in memory, otherwise in proportion to the processor time (docs/performance.md).</summary>
+    /// <summary>The rate limit tokens that it costs. One for data in memory, otherwise in proportion to the processor time (tests/bench/README.md).</summary>
     public int Cost { get; init; } = 1;
 
     /// <summary>True for a feed. Its newest page is in memory and costs one token; older pages and filtered requests cost <see cref="Cost"/>.</summary>

@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Http.Limits;
 
 /// <summary>
 /// The rate limit tokens that a read costs: one for data in memory, otherwise in proportion to the processor time of gateway, silo and database
-/// (docs/performance.md). The OpenAPI document has the cost of each operation, docs/api/conventions.md an overview.
+/// (tests/bench/README.md). The OpenAPI document has the cost of each operation, docs/api/conventions.md an overview.
 /// </summary>
 internal static class RequestCosts
 {

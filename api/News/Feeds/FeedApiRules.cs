@@ -64,7 +64,8 @@ internal static class FeedApiRules
               to read every entry.
 
             - Atom and JSON Feed mark an update as deleted when it no longer matches the selection. If you filter by
-              `q`, or by a tag other than the suggested ones, these formats also mark some updates as deleted that never
+              `q`, or by a tag other than the
+              [suggested ones](/docs/manual/partners/feeds#tags), these formats also mark some updates as deleted that never
               matched. The extra deletions protect people whose names were removed from an update. Without them, a
               reader could filter by such a name, and see from the deletion which update had contained it.
             """
@@ -72,7 +73,14 @@ internal static class FeedApiRules
 
     public static ApiRule LanguageAndOrder =>
         new(
-            [FeedOperations.GetFeed, FeedOperations.GetFeedOf, FeedOperations.GetFeedOfMembers, FeedOperations.GetFeedFile, FeedOperations.GetFeedFileOf, FeedOperations.GetFeedFileOfMembers],
+            [
+                FeedOperations.GetFeed,
+                FeedOperations.GetFeedOf,
+                FeedOperations.GetFeedOfMembers,
+                FeedOperations.GetFeedFile,
+                FeedOperations.GetFeedFileOf,
+                FeedOperations.GetFeedFileOfMembers,
+            ],
             """
             - **Language.** `lang` takes `nb` (Bokmål), `nn` (Nynorsk), `se` (Northern Sámi), `en` or `lettlest`
               (easy-to-read Norwegian). A missing Norwegian, easy-to-read or Sámi text falls back to Bokmål or Nynorsk.
@@ -134,7 +142,11 @@ internal static class FeedApiRules
 
     public static ApiRule Consultations =>
         new(
-            [SelectionOperations.ListResponses, SelectionOperations.GetResponseFeed, SelectionOperations.GetConsultationFeed],
+            [
+                SelectionOperations.ListResponses,
+                SelectionOperations.GetResponseFeed,
+                SelectionOperations.GetConsultationFeed,
+            ],
             """
             - Submitted responses and open consultations cannot be filtered by tag. Open consultations cannot be
               filtered by centre or place either. The kinds of open consultations are `response` and `oral-hearing`. The

@@ -9,7 +9,7 @@ internal static class AuditApiRules
             [AuditOperations.ListAudit],
             """
             You can combine the filters `stream`, `organisation`, `person`, `type`, `from` and `to` ([dates or
-            times](/docs/manual/partners/selections#parameters)). A stream is the events of one resource, such as
+            times](/docs/manual/partners/feeds#parameters)). A stream is the events of one resource, such as
             `centre/kbt`. A feed's events, other than pinning and unpinning, are listed only if an operator asks for its
             stream, such as `?stream=feed/joint`.
             """

@@ -10,7 +10,7 @@ namespace NetworkBackend.Api.Changes;
 
 /// <summary>
 /// Maps the endpoints of exports, which contain all public resources as of one position. Nothing is stored: each part
-/// is created on request (docs/design/feeds.md#exports).
+/// is created on request (see <c>ExportQueries</c>).
 /// </summary>
 internal sealed class ExportEndpoints : IEndpoints
 {

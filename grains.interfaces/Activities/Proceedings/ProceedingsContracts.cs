@@ -9,7 +9,7 @@ namespace NetworkBackend.Proceedings;
 /// <summary>The request to write a text.</summary>
 /// <param name="Title">One line: the question, the table's name, or the title of the minutes.</param>
 /// <param name="Text">Markdown, up to 200,000 bytes of UTF-8; stored in normalised form
-/// (docs/design/texts.md#conflicts-and-signatures).</param>
+/// (docs/design/feeds.md#conflicts-and-signatures).</param>
 [GenerateSerializer, Immutable, Alias("part-text")]
 public sealed partial record PartText(
     [Text(300, ErasedBy.Redaction, Public = true)] string Title,

@@ -117,7 +117,7 @@ public sealed partial record NewResponse(
 /// <summary>The content of a section.</summary>
 /// <param name="Title">Plain text.</param>
 /// <param name="Text">Markdown, up to 200,000 bytes of UTF-8, with normalised line ends and characters
-/// (docs/design/texts.md#conflicts-and-signatures). Null to use the text of the source.</param>
+/// (docs/design/feeds.md#conflicts-and-signatures). Null to use the text of the source.</param>
 /// <param name="Contributors">The organisations whose staff may edit it, besides the lead. Null keeps them; a new section then gets all participants.</param>
 /// <param name="Source">The source that the text is taken from; null keeps it.</param>
 /// <param name="Replaces">True if the author saw another text in the current version, and chose this one instead. The other one's organisation is

@@ -39,7 +39,7 @@ public enum ErasedBy
 }
 
 /// <summary>
-/// Declares a text, or a list of texts, that people write (docs/design/code.md#a-text-is-declared-once). For a record
+/// Declares a text, or a list of texts, that people write. For a record
 /// <c>X</c>, the compiler derives <c>XFields</c> with a <see cref="TextField{T}"/> for each one, and <c>XLimits</c>
 /// with constants for attributes.
 /// </summary>

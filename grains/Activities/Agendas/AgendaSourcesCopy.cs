@@ -7,7 +7,7 @@ namespace NetworkBackend.Agendas;
 
 /// <summary>
 /// Keeps the sources of the agenda in this silo's memory. Each use first asks the public change log what has changed, and reads only that again, so the
-/// copy includes everything that was acknowledged (docs/design/site.md#the-agenda). Thread-safe: of callers that meet,
+/// copy includes everything that was acknowledged (docs/design/feeds.md#the-agenda). Thread-safe: of callers that meet,
 /// one renews the copy, and the others use its result. Public responses of one version share that question (<see
 /// cref="VersionCheck"/>).
 /// </summary>

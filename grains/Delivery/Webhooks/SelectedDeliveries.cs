@@ -8,8 +8,8 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Webhooks;
 
 /// <summary>
-/// Creates the deliveries of webhooks with a selection. It notes which items each has, to tell when one leaves
-/// (docs/design/feeds.md#webhooks-with-a-selection). It only returns statements, so that they are written in one
+/// Creates the deliveries of webhooks with a selection. It notes which items each has, to tell when one leaves.
+/// It only returns statements, so that they are written in one
 /// transaction with the caller's position.
 /// </summary>
 /// <remarks>

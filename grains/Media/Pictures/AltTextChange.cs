@@ -6,8 +6,7 @@ namespace NetworkBackend.Pictures;
 
 /// <summary>
 /// A picture's new alternative text, written in the transaction of the command that shows the picture. A message in the
-/// picture's outbox is written with it, so that feeds and caches follow also after a crash
-/// (docs/design/texts.md#attachments).
+/// picture's outbox is written with it, so that feeds and caches follow also after a crash.
 /// </summary>
 /// <remarks>
 /// <para>One form can hold a text, files, a picture and the picture's description, which belong to different grains.

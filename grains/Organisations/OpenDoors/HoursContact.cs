@@ -4,8 +4,8 @@ namespace NetworkBackend.OpenDoors;
 
 /// <summary>
 /// A centre's one telephone number and one address, as its opening hours show and change them. The profile owns both. Hours from an earlier release may
-/// have their own, which are shown until somebody changes or confirms one
-/// (docs/design/site.md#telephone-number-and-address). Pure.
+/// have their own, which are shown until somebody changes or confirms one.
+/// Pure.
 /// </summary>
 /// <remarks>
 /// <para>A centre's profile and its opening hours are two API resources, and programs can write a telephone number and

@@ -35,8 +35,7 @@ internal static class SearchTerms
 {
     /// <summary>
     /// The version of the terms. Increment it when words are split differently or have other forms: the index is then rebuilt at the next start. An older
-    /// instance would continue to write old terms, so the same release needs a migration with the new version
-    /// (docs/design/feeds.md#search).
+    /// instance would continue to write old terms, so the same release needs a migration with the new version.
     /// </summary>
     public const int Form = 5;
 

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Connections;
 namespace NetworkBackend.Silo.Engine.Probes;
 
 /// <summary>
-/// Responds to probes on a silo's gateway port, before Orleans sees the connection (docs/design/cluster.md#probes). The
+/// Responds to probes on a silo's gateway port, before Orleans sees the connection (see <c>RespondingSilos</c>). The
 /// gateway sends four bytes. The silo responds with its name and the names of the dead, one in each line, and an empty
 /// line. It needs neither a grain nor the database for that.
 /// </summary>

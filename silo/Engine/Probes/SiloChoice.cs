@@ -4,7 +4,7 @@ using System.Net;
 namespace NetworkBackend.Silo.Engine.Probes;
 
 /// <summary>
-/// Which silos a gateway uses, decided anew after each round of probes (docs/design/cluster.md#probes).
+/// Which silos a gateway uses, decided anew after each round of probes (see <c>RespondingSilos</c>).
 /// </summary>
 internal sealed record SiloChoice
 {

@@ -6,7 +6,7 @@ namespace NetworkBackend.Silo.Storage.Appending;
 
 /// <summary>
 /// What a batch builds on: the end of the event log, and the events whose hashes its own include. It is read in the round trip that takes the lock, or assumed
-/// from what this process wrote last (docs/design/storage.md#the-time-under-the-lock).
+/// from what this process wrote last.
 /// </summary>
 /// <remarks>
 /// <para>Only one batch of writes can commit at a time, so the lock on the event log must be held briefly. Part of the

@@ -7,7 +7,7 @@ namespace NetworkBackend.Silo.Storage.Databases;
 internal sealed record ConnectionLimits(int Available, bool IsBehindPooler, int RunningSilos);
 
 /// <summary>
-/// The most connections of a process, beside the one for its lock (docs/design/cluster.md#connections).
+/// The most connections of a process, beside the one for its lock.
 /// </summary>
 /// <remarks>
 /// <para>Small managed databases allow 20 connections, often behind PgBouncer. If reads used them all, writes and

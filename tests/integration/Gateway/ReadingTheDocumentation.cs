@@ -148,9 +148,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     public async Task has_every_page_of_the_manual_in_its_menu()
     {
         var pages = await Pages();
-        var links = pages["/docs/manual"]
-            .QuerySelectorAll("nav a")
-            .Concat(pages["/docs/manual/design"].QuerySelectorAll("main a"));
+        var links = pages["/docs/manual"].QuerySelectorAll("nav a");
 
         Assert.Empty(Manual.Pages.Values.Select(it => it.Address).Except(links.Select(it => it.GetAttribute("href"))));
     }

@@ -7,6 +7,7 @@ namespace NetworkBackend.Tests.Releases;
 
 /// <summary>Releases of one compatibility level can share a cluster, so they must store and send the same.</summary>
 /// <remarks>
+/// <para>A new level needs a full stop (docs/design/storage.md#two-releases-at-once).</para>
 /// <para>Rejected alternative: New features that stay off until all servers are upgraded. The code would need both the
 /// old and the new behaviour of each changed rule, and the read model would have to be rebuilt while writes continue.
 /// An installation with one server would still have downtime.</para>

@@ -19,8 +19,10 @@ public partial class DocumentationFiles
         "tests",
         "web",
     ];
+    private static readonly string[] foldersWithReadme = ["clients", "grains", "lib/places", "tests", "tests/bench"];
     private static readonly Dictionary<string, string> pages = Directory
         .GetFiles(Path.Combine(Repository.Root, "docs"), "*.md", SearchOption.AllDirectories)
+        .Concat(foldersWithReadme.Select(it => Path.GetFullPath(Path.Combine(Repository.Root, it, "README.md"))))
         .Append(Path.Combine(Repository.Root, "CONTRIBUTING.md"))
         .Append(Path.Combine(Repository.Root, "README.md"))
         .Append(Path.Combine(Repository.Root, "deploy", "systemd", "README.md"))

@@ -31,7 +31,7 @@ internal sealed record StoredLinks(StoredLink Own, StoredLink Seat, LinkKind Mai
 }
 
 /// <summary>
-/// Derives the codes of private links from a secret. They are stored nowhere (docs/design/access.md#private-links).
+/// Derives the codes of private links from a secret. They are stored nowhere (docs/design/privacy.md#private-links).
 /// </summary>
 /// <remarks>
 /// <para>Rejected alternative: A counter instead of a salt. A restore would reset the counter, and the server would

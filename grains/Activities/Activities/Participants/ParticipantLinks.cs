@@ -19,7 +19,7 @@ internal sealed record RegistrantCorrection(
     int? Party = null
 );
 
-/// <summary>Who gets which private link, and what ends it (docs/design/access.md#private-links).</summary>
+/// <summary>Who gets which private link, and what ends it (docs/design/privacy.md#private-links).</summary>
 internal sealed class ParticipantLinks(
     ActivityRecorder activity,
     Registrants registrants,

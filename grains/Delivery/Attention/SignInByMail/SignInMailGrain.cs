@@ -43,8 +43,7 @@ namespace NetworkBackend.Attention.SignInByMail;
 /// link.</para>
 /// <para>The sign-in page warns of a mail outage once an e-mail has failed. If that warning appears just after a
 /// stranger has entered an address, the stranger can infer that the address is registered.</para>
-/// <para>A restore brings back the address for notifications as it was in the backup, including its
-/// confirmation.</para>
+/// <para>A restore brings back the address for notifications as it was in the backup.</para>
 /// <para>Rejected alternative: Sending sign-in links to the address for notifications. Everybody who reads a shared
 /// mailbox would gain access to the lists of participants, although nobody had agreed to that.</para>
 /// <para>Rejected alternative: One sign-in address for all of a person's organisations. A leader of one centre could

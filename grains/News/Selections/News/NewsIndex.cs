@@ -5,7 +5,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Selections.News;
 
 /// <summary>
-/// The labels of all updates of a feed, ordered by when they got them (docs/design/feeds.md#selections). Immutable: a
+/// The labels of all updates of a feed, ordered by when they got them. Immutable: a
 /// change replaces a few blocks.
 /// </summary>
 /// <remarks>

@@ -19,7 +19,7 @@ internal sealed record HelpWordsWritten(string Hash, DateTimeOffset At) : HelpWo
 
 /// <summary>The state of the help words.</summary>
 /// <remarks>
-/// Centres can edit the list of these help words, but the default English words always work on English pages. To
+/// Centres can edit the list of help words, but the default English words always work on English pages. To
 /// translate the advice that is shown for a help word, an editor switches the desk to English and edits the advice.
 /// Through the API, send the translation in <c>titleInEnglish</c> and <c>textInEnglish</c>.
 /// </remarks>

@@ -9,7 +9,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Tests.Search;
 
 /// <summary>
-/// A database whose texts a program took apart that knew words otherwise (docs/design/feeds.md#search).
+/// A database whose texts a program took apart that knew words otherwise (see <c>SearchTerms</c>).
 /// </summary>
 public class TakingTextsApartAnew
 {
