@@ -6,7 +6,7 @@ namespace NetworkBackend.Silo.Backups;
 
 /// <summary>
 /// Copies files and pictures beside the dump, in PostgreSQL's binary format. pg_dump would write two hex digits for each byte and compress these, which takes
-/// thirty times as long (tests/bench/README.md).
+/// thirty times as long.
 /// </summary>
 internal static class PostgresFiles
 {

@@ -92,7 +92,9 @@ internal static class AgendaApiRules
             |---|---|---|
             | calendars | `TENTATIVE`, and "Ring først" in the title | `CANCELLED`, and `AVLYST:` before the title |
             | `activities.rss` and the snippet for other websites | "Ring først:" before the title | "Avlyst:" before the title |
-            | structured data for search engines | left out | `EventCancelled` for an activity; for an offering, the next date that does take place is given instead |
+            | structured data for search engines | left out | `EventCancelled` for an activity |
+
+            For a cancelled date of an offering, structured data gives the next date that does take place instead.
             """
         );
 }

@@ -113,12 +113,13 @@ internal static class FeedApiRules
             A comma in `place` can separate several places, or belong to the name of one. The server first tries to read
             the whole text as one place:
 
-            | `place` | means |
-            |---|---|
-            | `Os, Innlandet`, `Sandvika, Bærum` | only the first place, because the second name says where the first lies. If you name two towns within 30 km of each other, the server likewise uses only the first |
-            | `Berg, Trondheim` | Trondheim, because the server reads a village's name that is followed by a town's name as a district of that town. To select both, put the town first |
-            | `Trondheim,Namsos` | what is near either town. An unknown name in such a list is ignored, and `/del` warns about ignored names |
-            | `Innlandet` | the same as `county=Innlandet` |
+            - `Os, Innlandet` or `Sandvika, Bærum` means only the first place, because the second name says where the
+              first lies. If you name two towns within 30 km of each other, the server likewise uses only the first.
+            - `Berg, Trondheim` means Trondheim, because the server reads a village's name that is followed by a town's
+              name as a district of that town. To select both, put the town first.
+            - `Trondheim,Namsos` means what is near either town. An unknown name in such a list is ignored, and `/del`
+              warns about ignored names.
+            - `Innlandet` means the same as `county=Innlandet`.
 
             A URL with filters keeps working when organisations or areas change:
 
