@@ -157,9 +157,9 @@ public sealed class TaskPhrases(string language)
             "Sjå kven som er med no på den felles teksten",
             "See who takes part in the joint text now"],
         WaitingTypes.Joined => this[
-            "Dere er tatt med. Les teksten",
-            "De er tekne med. Les teksten",
-            "You have been added. Read the text"],
+            "Dere er tatt med på en felles tekst. Les den",
+            "De er tekne med på ein felles tekst. Les han",
+            "You have been added to a joint text. Read it"],
         WaitingTypes.Sent => this[
             "Den felles teksten er sendt",
             "Den felles teksten er send",

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using NetworkBackend.Members;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Waiting;
@@ -15,10 +16,12 @@ internal sealed record TaskMailRecipient(
 
 /// <summary>Creates the e-mail about an organisation's new tasks, with a link to each.</summary>
 /// <param name="names">The names of the organisation, and of those that ask.</param>
+/// <param name="senders">The organisations that a task comes from.</param>
 /// <param name="site">The public URL of this installation.</param>
 internal sealed class MailText(
     TaskMailRecipient to,
     Func<OrganisationId, string> names,
+    Func<WaitingTask, ImmutableArray<OrganisationId>> senders,
     string site,
     DateTimeOffset now
 )
@@ -44,7 +47,13 @@ internal sealed class MailText(
     private string SubjectOf(WaitingTask task)
     {
         var heading = _phrases.Heading(task);
-        return task.AskedBy is { } sender ? $"{heading} – {_say["fra", "frå", "from"]} {NameOf(sender)}" : heading;
+        if (senders(task) is not [var first, .. var others])
+        {
+            return heading;
+        }
+
+        var suffix = others.IsEmpty ? "" : _say[" med flere", " med fleire", " and others"];
+        return $"{heading} – {_say["fra", "frå", "from"]} {NameOf(first)}{suffix}";
     }
 
     private string Others(int count) =>
@@ -65,9 +74,9 @@ internal sealed class MailText(
             yield return _say[$"«{title}»", $"‘{title}’"];
         }
 
-        if (task.AskedBy is { } sender)
+        if (senders(task) is { IsEmpty: false } organisations)
         {
-            yield return Sender(task, NameOf(sender));
+            yield return Sender(task, string.Join(", ", organisations.Select(NameOf)));
         }
 
         if (When(task) is { } when)
@@ -113,6 +122,16 @@ internal sealed class MailText(
                 "Se hvem som søker, og svar ja eller nei her:",
                 "Sjå kven som søkjer, og svar ja eller nei her:",
                 "See who has applied, and answer yes or no here:"
+            ],
+            { Type: WaitingTypes.Signature } => _say[
+                "Les teksten, og svar på om dere står bak den:",
+                "Les teksten, og svar på om de står bak han:",
+                "Read the text, and say whether you stand behind it:"
+            ],
+            { Type: WaitingTypes.Answered } => _say[
+                "Se om de står bak nyhetssaken deres:",
+                "Sjå om dei står bak nyheitssaka dykkar:",
+                "See whether they stand behind your news update:"
             ],
             _ when TaskOrder.IsRequest(task) => _say[
                 "Les, og svar ja eller nei her:",

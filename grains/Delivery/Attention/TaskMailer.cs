@@ -15,6 +15,7 @@ internal sealed partial class TaskMailer(
     IReadModel readModel,
     IEventStore store,
     IMailSender post,
+    TaskSenders taskSenders,
     IGrainFactory grains,
     TimeProvider clock,
     ILogger<TaskMailer> log
@@ -100,9 +101,16 @@ internal sealed partial class TaskMailer(
         CancellationToken cancellation
     )
     {
-        var senders = news.Select(it => it.AskedBy).OfType<OrganisationId>();
-        var names = await grains.NamesOfAny([recipient.Organisation, .. senders], cancellation);
-        var (subject, text) = new MailText(recipient, it => names[it], post.Site, clock.Now()).Of(news);
+        Dictionary<WaitingTask, ImmutableArray<OrganisationId>> senders = [];
+        foreach (var task in news)
+        {
+            senders[task] = await taskSenders.Of(task, CallerFor(recipient.Organisation), cancellation);
+        }
+
+        var allSenders = senders.Values.SelectMany(it => it);
+        var names = await grains.NamesOfAny([recipient.Organisation, .. allSenders], cancellation);
+        MailText writer = new(recipient, it => names[it], it => senders[it], post.Site, clock.Now());
+        var (subject, text) = writer.Of(news);
 
         // With further tasks it is another message, which mailboxes must not drop as a copy.
         var id = $"{mail.Recipient}/{mail.Type}/{mail.At:O}/{NameColumn.Write(news.Select(it => it.Name))}";
@@ -111,10 +119,13 @@ internal sealed partial class TaskMailer(
 
     public async Task<ImmutableArray<WaitingTask>> Waiting(OrganisationId organisation, CancellationToken cancellation)
     {
-        Caller reader = new(Person: null, organisation, Role.Reader, Scopes: [], Key: null);
+        var reader = CallerFor(organisation);
         var tasks = await grains.WaitingQueries.List(reader, organisation, null, MaxTasks, cancellation);
         return tasks.Value;
     }
+
+    private static Caller CallerFor(OrganisationId organisation) =>
+        new(Person: null, organisation, Role.Reader, Scopes: [], Key: null);
 
     /// <summary>Never throws, so that tasks of one organisation that cannot be read hold up no others.</summary>
     private async Task Queue(OrganisationId organisation, Reader[] readers, CancellationToken cancellation)

@@ -50,5 +50,5 @@ public class WritingADeadline
     }
 
     private static MailText MailAt(DateTimeOffset now) =>
-        new(new(new("kbt"), "kari@kbt.example", "nb"), _ => "KBT", "https://network.example", now);
+        new(new(new("kbt"), "kari@kbt.example", "nb"), _ => "KBT", _ => [], "https://network.example", now);
 }

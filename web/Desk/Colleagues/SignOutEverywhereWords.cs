@@ -75,6 +75,14 @@ internal static class SignOutEverywhereWords
             "Fjern dem du ikke kjenner. Er du i tvil, logger du også de andre kollegene ut overalt.",
             "Fjern dei du ikkje kjenner. Er du i tvil, loggar du òg dei andre kollegaene ut overalt.",
             "Remove any that you do not know. If in doubt, sign your other colleagues out everywhere too."];
+        public string CheckNotificationAddress => words[
+            "Adressen for varsler blir stående, og andre kan ha satt inn sin egen. Sjekk at den er din.",
+            "Adressa for varsel blir ståande, og andre kan ha sett inn si eiga. Sjekk at ho er di.",
+            "The address for notifications stays, and somebody else may have entered their own. Check that it is yours."];
+        public string AskToCheckNotificationAddress(string name) => words[
+            $"Adressen for varsler blir stående, og andre kan ha satt inn sin egen. Be {name} sjekke den.",
+            $"Adressa for varsel blir ståande, og andre kan ha sett inn si eiga. Be {name} sjekke henne.",
+            $"The address for notifications stays, and somebody else may have entered their own. Ask {name} to check it."];
         public string TellALeader => words[
             "Si fra til en leder hvis noen andre kan ha vært inne.",
             "Sei frå til ein leiar om nokon andre kan ha vore inne.",

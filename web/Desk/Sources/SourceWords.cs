@@ -31,11 +31,14 @@ internal static class SourceWords
         public string SaveSourceAddress => words["Lagre adressen", "Lagre adressa", "Save the address"];
         public string ChangingAddressMeans => words[
             "Har nettsiden flyttet? Skriv den nye adressen her. Da husker kilden hvilke saker dere har trukket tilbake eller slettet. "
-                + "En slik sak kan likevel komme tilbake hvis den også har fått ny dato eller nytt klokkeslett. Se over sakene etterpå.",
+                + "En slik sak kan likevel komme tilbake hvis den også har fått ny dato eller nytt klokkeslett. "
+                + "En sak dere har rettet, kan bli hentet på nytt, med navn eller annet dere slettet fra den. Se over sakene etterpå.",
             "Har nettsida flytta? Skriv den nye adressa her. Då hugsar kjelda kva saker de har trekt tilbake eller sletta. "
-                + "Ei slik sak kan likevel kome tilbake om ho òg har fått ny dato eller nytt klokkeslett. Sjå over sakene etterpå.",
+                + "Ei slik sak kan likevel kome tilbake om ho òg har fått ny dato eller nytt klokkeslett. "
+                + "Ei sak de har retta, kan bli henta på nytt, med namn eller anna de sletta frå henne. Sjå over sakene etterpå.",
             "Has the website moved? Enter its new address here. The source then remembers which updates you have withdrawn or erased. "
-                + "Such an update can still come back if its date or time has changed too. Check the updates afterwards."];
+                + "Such an update can still come back if its date or time has changed too. "
+                + "An update that you corrected can be imported again, with names or other details that you erased from it. Check the updates afterwards."];
         public string LastReadingFailed => words[
             "Kilden kunne ikke leses sist vi prøvde", "Kjelda kunne ikkje lesast sist vi prøvde", "The last attempt to read it failed"];
         public string AddressIsAPage => words[

@@ -74,6 +74,7 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
 
         using var staff = await OpenSources();
         staff.Shows("kan likevel komme tilbake");
+        staff.Shows("med navn eller annet dere slettet");
         await staff.Press("Lagre adressen", ("ny-adresse", Elsewhere.At("/moved").AbsoluteUri));
         await staff.Press("Les nå");
 

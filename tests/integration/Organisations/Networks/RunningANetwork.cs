@@ -1,3 +1,4 @@
+using NetworkBackend.Tests.Attention;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Running;
 
@@ -89,6 +90,8 @@ public class RunningANetwork(RunningGateway gateway)
         await applicant.Press("Søk om å bli med");
         using var coordinator = await Visitor.For(gateway, network.Centre, "leader");
         coordinator.Shows("Noen søker om å bli med");
+        var mail = await TaskMail.About(gateway, network.Centre, "membership.applied");
+        Assert.EndsWith($"fra {other}", mail.Subject, StringComparison.Ordinal);
         await coordinator.Follow(network.Id);
         await coordinator.Press("Ta dem med");
 

@@ -61,6 +61,9 @@ public class WritingMailAboutTasks
     [InlineData(WaitingTypes.Changed, "Les nyhetssaken")]
     [InlineData(WaitingTypes.Invitation, "Les om aktiviteten")]
     [InlineData(WaitingTypes.Application, "Se hvem som søker")]
+    [InlineData(WaitingTypes.Signature, "om dere står bak den")]
+    [InlineData(WaitingTypes.Answered, "om de står bak nyhetssaken")]
+    [InlineData(WaitingTypes.Joined, "en felles tekst")]
     [InlineData(WaitingTypes.Unclear, "aktiviteter og tilbud")]
     [InlineData(WaitingTypes.Hearing, "automatisk påminnelse")]
     public void a_task_without_a_title_or_sender_is_explained(string type, string explanation)
@@ -68,6 +71,17 @@ public class WritingMailAboutTasks
         var (_, text) = Write(leader, new WaitingTask(type, ""));
 
         Assert.Contains(explanation, text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void the_text_names_every_sender_and_the_subject_the_first()
+    {
+        MailText writer = new(leader, it => it.Value, _ => [new("varden"), new("brua")], "", TestClock.OrdinaryDay);
+
+        var (subject, text) = writer.Of([new(WaitingTypes.Answered, Title)]);
+
+        Assert.EndsWith("fra varden med flere", subject, StringComparison.Ordinal);
+        Assert.Contains("Fra varden, brua", text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -91,5 +105,11 @@ public class WritingMailAboutTasks
     }
 
     private static (string Subject, string Text) Write(TaskMailRecipient to, params WaitingTask[] tasks) =>
-        new MailText(to, it => it.Value, "https://network.example", TestClock.OrdinaryDay).Of(tasks);
+        new MailText(
+            to,
+            it => it.Value,
+            it => it.AskedBy is { } sender ? [sender] : [],
+            "https://network.example",
+            TestClock.OrdinaryDay
+        ).Of(tasks);
 }

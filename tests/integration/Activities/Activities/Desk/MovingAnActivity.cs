@@ -183,7 +183,8 @@ public class MovingAnActivity(RunningGateway gateway)
             await visitor.Open($"/aktiviteter/{id}");
 
             var button = visitor.Page.QuerySelector(".buttons a[href^='tel:']")!;
-            Assert.Equal($"Ring {saved.IsStatus(200).Text("name")}: {telephone}", button.TextContent);
+            var unbroken = telephone.Replace(' ', '\u00a0');
+            Assert.Equal($"Ring {saved.IsStatus(200).Text("name")}: {unbroken}", button.TextContent);
         }
     }
 

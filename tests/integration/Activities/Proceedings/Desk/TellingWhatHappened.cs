@@ -20,7 +20,7 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     {
         await Publish(daysAgo);
         await staff.Open($"{AtDesk}/referat");
-        await staff.Press("Lagre", ("tekst-tekst", "Vi snakket om **håp**."));
+        await staff.Press("Lagre", ("tekst-tekst", "# Dagen\n\nVi snakket om **håp**."));
         await staff.Open($"/nettverk/{network.Id}");
         await staff.Follow("Høstsamling");
         staff.Shows("Dette er over");
@@ -30,6 +30,8 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
 
         await staff.Open($"/aktiviteter/{id}");
         staff.Shows("Vi snakket om håp.");
+        Assert.Single(staff.Page.QuerySelectorAll("h1"));
+        Assert.Equal("Dagen", staff.Page.QuerySelector("article.text h3")?.TextContent);
         Assert.NotNull(staff.Page.QuerySelector("meta[content*=noindex]"));
         Assert.Equal(keepsDetails, staff.Text.Contains("Mistet lenken?", StringComparison.Ordinal));
         await SmallNetwork.Expect(gateway, id, isListed: false, "/sitemap-sider.xml");

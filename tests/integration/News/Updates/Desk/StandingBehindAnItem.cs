@@ -1,3 +1,4 @@
+using NetworkBackend.Tests.Attention;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Running;
 
@@ -112,6 +113,8 @@ public class StandingBehindAnItem(RunningGateway gateway)
         await joint.Asked.Follow("Et godt tilbud");
         await joint.Asked.Press("Nei", ("ord", words));
 
+        var mail = await TaskMail.About(gateway, joint.Owner, "update.answered");
+        Assert.EndsWith($"fra {joint.Other}", mail.Subject, StringComparison.Ordinal);
         await joint.Writer.Open($"/desk/{joint.Owner}");
         Assert.Contains(words, joint.Writer.Page.QuerySelector(".notices")!.TextContent, StringComparison.Ordinal);
         await joint.Writer.Press("Greit");

@@ -24,6 +24,7 @@ public class SigningOutEverywhere(AgeingSessions gateway)
 
         browser.Shows("Hvordan vil du logge inn neste gang");
         Assert.NotNull(browser.Page.QuerySelector("main a[href$=programmer]"));
+        browser.Shows("Sjekk at den er din");
         Assert.Equal([$"session of {session}", OperatorsIdentity], await kari.Working());
         await kari.Staff.SetAddress(kari.Staff.Inbox, browser);
         Assert.True(await kari.Staff.Opens(await kari.Staff.Link()));
@@ -39,6 +40,7 @@ public class SigningOutEverywhere(AgeingSessions gateway)
         var question = leader.Page;
 
         await leader.Press("Logg ut overalt");
+        leader.Shows("Adressen for varsler blir stående");
         await leader.Press("Ny lenke");
         var link = leader.Page.QuerySelector("input[readonly]")!.GetAttribute("value")!;
         leader.Page = question;

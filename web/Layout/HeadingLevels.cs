@@ -1,0 +1,22 @@
+using System.Text.RegularExpressions;
+
+namespace NetworkBackend.Web.Layout;
+
+/// <summary>Fits the headings of a written text into the outline of a page.</summary>
+internal static partial class HeadingLevels
+{
+    private const int Deepest = 6;
+
+    /// <summary>Shifts the headings of sanitised HTML, so that the highest comes directly below this level.</summary>
+    public static string Below(int level, string html)
+    {
+        var highest = Digit().Matches(html).Select(LevelOf).DefaultIfEmpty().Min();
+        var shift = level + 1 - highest;
+        return Digit().Replace(html, it => $"{Math.Min(LevelOf(it) + shift, Deepest)}");
+    }
+
+    private static int LevelOf(Match digit) => digit.Value[0] - '0';
+
+    [GeneratedRegex("(?<=</?h)[1-6](?=[ >])")]
+    private static partial Regex Digit();
+}
