@@ -38,6 +38,27 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     /// <summary>Refusals of another grain, which the operation reads as an empty result.</summary>
     private static readonly (string Operation, string Code)[] discarded = [("closeCentre", "source.list_not_yours")];
 
+    // csharpier-ignore
+    /// <summary>Rules that an operation reaches only with facts that pass them, as when its view lists the allowed actions.</summary>
+    private static readonly (string Operation, string Code)[] neverBroken =
+    [
+        .. ForEach("centre.closed", "changeConsultation", "closeConsultation", "declineConsultation", "getConsultation", "reconsiderConsultation"),
+        .. ForEach("centre.not_found", "endOffering", "pauseOffering", "publishOffering"),
+        .. ForEach("consultation.not_your_network",
+            "closeConsultation", "declineConsultation", "getConsultation", "openConsultation", "reconsiderConsultation"),
+        .. ForEach("text.too_long",
+            "addParty", "beginSigning", "chooseSpeakers", "deleteSection", "endSigning", "freezeResponse", "getResponse", "handOverResponse",
+            "moveSection"),
+    ];
+
+    // csharpier-ignore
+    /// <summary>Codes that the operation cannot reach. A released description lists them, so generated clients can name them.</summary>
+    private static readonly (string Operation, string Code)[] released =
+    [
+        ("leaveNetwork", "centre.closed"),
+        .. ForEach("picture.not_found", "patchCentre", "patchMember", "patchNetwork", "putCentre", "putMember", "putNetwork"),
+    ];
+
     private static readonly JsonSerializerOptions readable = new(JsonSerializerDefaults.Web)
     {
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
@@ -165,12 +186,17 @@ public class NamingWhatIsRefused(RunningGateway gateway)
         return reachable
             .From(of.SelectMany(Begins))
             .Concat(ListedIn(byTheDatabase))
+            .Concat(ListedIn(released))
             .Except(ListedIn(discarded))
+            .Except(ListedIn(neverBroken))
             .Except(common);
 
         IEnumerable<string> ListedIn((string Operation, string Code)[] table) =>
             table.Where(it => it.Operation == operation).Select(it => it.Code);
     }
+
+    private static IEnumerable<(string Operation, string Code)> ForEach(string code, params string[] operations) =>
+        operations.Select(operation => (operation, code));
 
     /// <summary>Where the work on a request begins: its handler, and what binds the handler's parameters. That of a body is the same for all.</summary>
     private static IEnumerable<MethodBase> Begins(RouteEndpoint endpoint)
