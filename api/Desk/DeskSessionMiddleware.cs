@@ -9,6 +9,18 @@ namespace NetworkBackend.Api.Desk;
 /// Presents a browser session as the API key that it is, for paths of the desk only. So rate limits, revocation and the audit log apply as for every key.
 /// Requests that another site makes the browser send are refused before (CSRF).
 /// </summary>
+/// <remarks>
+/// <para>A session at the desk, the web interface for staff, is a personal API key that is stored in a cookie. The
+/// cookie is <c>HttpOnly</c> and <c>SameSite=Lax</c>. Over TLS, it is also <c>Secure</c> and has the prefix
+/// <c>__Host-</c>. A session lasts 180 days, or 12 hours if the person marks the machine as shared at sign-in. It ends
+/// immediately when it is revoked. Sign-in links and sessions are stored as hashes. The API under <c>/v1</c> accepts no
+/// cookies.</para>
+/// <para>To prevent cross-site request forgery, the server refuses forms that were submitted from another site. It
+/// checks the header <c>Sec-Fetch-Site</c>, or <c>Origin</c> if that header is missing. The desk's pages are never
+/// cached, and cannot be shown in a frame.</para>
+/// <para>If the session cookie contains an API key that is restricted to certain scopes, the desk treats the visitor as
+/// not signed in.</para>
+/// </remarks>
 internal sealed partial class DeskSessionMiddleware(RequestDelegate next, ILogger<DeskSessionMiddleware> log)
 {
     private static readonly Problem fromElsewhere = new(

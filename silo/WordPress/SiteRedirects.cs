@@ -8,6 +8,10 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>Redirects the URLs of an imported site. Thread-safe.</summary>
+/// <remarks>
+/// <para>The proxy has to pass on the <c>Host</c> header, because two imported sites can use the same path, and the
+/// server then needs the domain to choose the right redirect.</para>
+/// </remarks>
 internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, TimeProvider clock, ImportedSite site)
 {
     /// <summary>Queries with which WordPress accepts the id of any text or file.</summary>

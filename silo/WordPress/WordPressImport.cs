@@ -41,6 +41,10 @@ public sealed record WordPressReport(
 /// Imports posts, pages and pictures of a WordPress site, and redirects its URLs to them. Ids are derived from those in WordPress, so another import completes
 /// an interrupted one without duplicates. It also brings along what was changed in WordPress since, except in texts that somebody has changed here.
 /// </summary>
+/// <remarks>
+/// <para>It also adds missing pictures to posts that were imported earlier. A post that the server has also received
+/// from a feed or from a program that mirrors the website through the API is not duplicated.</para>
+/// </remarks>
 internal sealed class WordPressImport(
     IGrainFactory grains,
     IEventStore store,

@@ -10,6 +10,18 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>Imports the pictures of posts. Thread-safe.</summary>
+/// <remarks>
+/// <para>An imported post gets its featured image first, then the pictures in its text, and then the pictures from its
+/// gallery shortcodes. The import reads the picture files from the uploads folder, and downloads nothing.</para>
+/// <para>The import includes a picture only if the export proves that the post displayed it. It reads WordPress's own
+/// <c>[gallery]</c> with <c>ids</c>, <c>include</c> and <c>exclude</c>, and the galleries of WPBakery, Divi and Enfold.
+/// It leaves out hidden galleries, galleries made with other plugins, galleries that belong to other posts, and
+/// pictures from other websites.</para>
+/// <para>The import removes each caption from the post's text, and stores it with its picture. A caption stays in the
+/// text if it has a link, if it belongs to a whole gallery, or if its picture is not imported. A caption from
+/// WordPress's media library is imported only if a gallery in the post displayed that caption. A picture in the text
+/// that has no caption and is narrower than 300 pixels counts as an icon, and is not imported.</para>
+/// </remarks>
 internal sealed class WordPressPictures(IGrainFactory grains, PictureEncoding encode)
 {
     /// <summary>In pixels. Narrower pictures within a text are icons and logos.</summary>

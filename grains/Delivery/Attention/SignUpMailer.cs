@@ -6,6 +6,19 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Attention;
 
 /// <summary>E-mail about registrations, to people who signed up without an API key or were entered by organisers.</summary>
+/// <remarks>
+/// <para>Offers of a seat. When a seat at an activity becomes free, the server offers it by e-mail to a person on the
+/// waiting list, who has a limited time to accept. The seat stays reserved for that person while the server is still
+/// trying to send the e-mail:</para>
+/// <para>If the e-mail is still unsent after 15 minutes, the organisers get a task to telephone the person.</para>
+/// <para>If the offer expires before the e-mail has been sent, the time to accept starts again.</para>
+/// <para>The time to accept also starts again when a delayed e-mail is finally sent, and the e-mail states the new
+/// deadline. An e-mail counts as delayed if an earlier attempt to send it was refused, or if it has waited for more
+/// than 15 minutes.</para>
+/// <para>If the person has no e-mail address, or the server stops retrying the e-mail, the offer expires at its current
+/// deadline.</para>
+/// <para>The reference of <c>POST /v1/activities/{id}/registrations</c> says when an offer ends at the latest.</para>
+/// </remarks>
 internal sealed class SignUpMailer(
     IReadModel readModel,
     IEventStore store,

@@ -19,6 +19,12 @@ namespace NetworkBackend.Shared.Calendars;
 /// <para>After a crash, a scheduled action runs at most a minute late.</para>
 /// <para>Rejected alternative: A reminder for each deadline. The time would be stored twice, and a crash between the
 /// two writes would leave them different.</para>
+/// <para>When the server starts, it acts on the deadlines that passed while it was down. The exception is a
+/// participant's deadline for answering, for example for accepting a seat in an activity. If such a deadline passed
+/// during an outage of more than three minutes, the participant gets a new deadline and a new e-mail. A deadline is
+/// extended only once, and never beyond the activity's start.</para>
+/// <para>Downtime does not use up the retries of e-mails and webhooks. The server gives up on an e-mail only after 15
+/// attempts, and disables a failing webhook only after ten.</para>
 /// </remarks>
 [GrainType("alarm"), Reentrant]
 internal sealed partial class DeadlineGrain(IReadModel readModel, TimeProvider clock, ILogger<DeadlineGrain> log)

@@ -9,6 +9,10 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Shared.Removals;
 
 /// <summary>Logs what the commands of a concept take away, in their own transaction, and plans its repetition.</summary>
+/// <remarks>
+/// <para><c>erased.log</c> contains no text that people have entered, so the reasons that staff gave for withdrawals
+/// and cancellations are lost.</para>
+/// </remarks>
 internal sealed class RemovalLog<TState, TEvent>(
     IAggregateDefinition<TState, TEvent> definition,
     IEventStore store,

@@ -8,6 +8,23 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Attention.SignInByMail;
 
 /// <summary>Writes the queued e-mails to sign-in addresses, and issues the keys of their links.</summary>
+/// <remarks>
+/// <para>Within 12 hours of a sign-in, the person enters the e-mail address for signing in (the sign-in address) on the
+/// desk's first page, or under "Me".</para>
+/// <para>The server e-mails them a link. They open it within 15 minutes, in the browser where they entered the address,
+/// and press "Confirm the address".</para>
+/// <para>From then on, they can press "Send me a link" on the sign-in page, or on the page "Is it you?", which appears
+/// when an action requires a recent sign-in. The e-mailed link works once, on any device, and expires 15 minutes after
+/// it was requested.</para>
+/// <para>The sign-in address is stored separately from the address for notifications about tasks.</para>
+/// <para>If a person has confirmed the same sign-in address at several organisations, they get one e-mail with a link
+/// for each organisation. Asking again after a minute sends the links that are still valid once more. That does not
+/// extend them, and the e-mail says when each expires. Within 24 hours, an address gets at most ten e-mails that were
+/// requested on the public sign-in page, and ten more that the person requested while signed in. Requests on the
+/// sign-in page also count towards the rate limit <c>--sign-ups-per-minute</c>.</para>
+/// <para>While the mail server is failing, e-mails with sign-in links are still queued. A link that expires in the
+/// queue is not sent.</para>
+/// </remarks>
 internal sealed class SignInMailer(
     SignInMailboxes mailboxes,
     MailSignInPolicy policy,
