@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Backs up the cluster of deploy/compose.yaml into the folder backups, also while it runs: docs/operate/containers.md
+# Backs up the cluster of deploy/compose.yaml into the folder backups, also while it runs: deploy/README.md
 #   bash deploy/compose-backup.sh
 # The image has no pg_dump, so the server's own backup cannot do this. All sizes are in KiB.
 set -euo pipefail

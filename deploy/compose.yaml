@@ -1,4 +1,4 @@
-# A cluster on one machine: two silos, two gateways, PostgreSQL and monitoring. docs/operate/containers.md
+# A cluster on one machine: two silos, two gateways, PostgreSQL and monitoring. deploy/README.md
 name: network-backend
 
 x-hardened: &hardened

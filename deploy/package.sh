@@ -80,7 +80,7 @@ package_clients() {
 add_scripts() {
   mkdir -p "$1/deploy"
   cp "$root"/deploy/{run,backup,restore,migrate,export-centre,cluster,secrets,compose-backup,program}.sh "$1/deploy/"
-  cp -r "$root"/deploy/{cluster,compose.yaml,kubernetes,observability,postgres,proxy,systemd} "$1/deploy/"
+  cp -r "$root"/deploy/{README.md,cluster,compose.yaml,kubernetes,observability,postgres,proxy,systemd} "$1/deploy/"
   cat >>"$1/deploy/program.sh" <<'BUILT'
 
 # The archive contains the built server, so the runtime is enough.
@@ -119,7 +119,7 @@ add_manual() {
 assemble() {
   rm -rf "$folder"
   sdk publish "$root/api/api.csproj" -o "$folder" "$@"
-  cp "$root"/deploy/systemd/*.{service,timer,conf,sh} "$root"/deploy/proxy/* "$root/deploy/export-centre.sh" "$folder/"
+  cp "$root"/deploy/systemd/*.{service,timer,conf,sh} "$root"/deploy/proxy/{Caddyfile,nginx.conf,unavailable.html} "$root/deploy/export-centre.sh" "$folder/"
   bash "$root/deploy/notices.sh" "$folder/NetworkBackend.Api.deps.json" "$folder/licences"
   mkdir "$folder/clients"
   copy_typescript_client "$folder/clients/typescript"

@@ -1,4 +1,4 @@
-# kubectl apply -k deploy/kubernetes; what to change first: docs/operate/kubernetes.md
+# kubectl apply -k deploy/kubernetes; what to change first: deploy/kubernetes/README.md
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: network

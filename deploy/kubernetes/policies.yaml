@@ -1,4 +1,4 @@
-# All traffic is denied except for the following. Adapt the places of the database, the ingress and the collector: docs/operate/kubernetes.md
+# All traffic is denied except for the following. Adapt the places of the database, the ingress and the collector: deploy/kubernetes/README.md
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: { name: nobody-reaches-anybody }

@@ -8,4 +8,4 @@ scrape_configs:
     honor_labels: true
     static_configs:
       - targets: ["collector:9464"]
-# Alerts reach nobody until you add an Alertmanager: docs/operate/monitoring.md#send-alerts-to-a-person
+# Alerts reach nobody until you add an Alertmanager: deploy/observability/README.md#send-alerts-to-a-person

@@ -42,7 +42,7 @@ public sealed record WordPressReport(
 /// an interrupted one without duplicates. It also brings along what was changed in WordPress since, except in texts that somebody has changed here.
 /// </summary>
 /// <remarks>
-/// <para>It also adds missing pictures to posts that were imported earlier. A post that the server has also received
+/// <para>A repeated import adds missing pictures to posts that were imported earlier. A post that the server has also received
 /// from a feed or from a program that mirrors the website through the API is not duplicated.</para>
 /// </remarks>
 internal sealed class WordPressImport(

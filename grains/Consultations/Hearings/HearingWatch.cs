@@ -20,10 +20,12 @@ namespace NetworkBackend.Hearings;
 /// <para>Each hearing at Stortinget, Norway's parliament, becomes a separate consultation, even when one parliamentary
 /// matter has an oral and a written hearing. For an oral hearing, the server also records when it is held, and the
 /// deadline for sending written notes to the committee.</para>
-/// <para>If they include the link to the hearing's page at Stortinget, the server keeps the dates up to date from
+/// <para>Staff can also register a hearing by hand.
+/// If they include the link to the hearing's page at Stortinget, the server keeps the dates up to date from
 /// Stortinget's list, whatever the hearing's topic. Without that link, the server may register the same hearing a
 /// second time.</para>
-/// <para>The warning disappears when the server has read the page, or no longer needs it. A page is no longer needed
+/// <para>/drift warns of each page that cannot be read.
+/// The warning disappears when the server has read the page, or no longer needs it. A page is no longer needed
 /// when the authority has taken the hearing off its list or, for a hearing that is registered as a consultation, when
 /// the deadline has passed.</para>
 /// </remarks>

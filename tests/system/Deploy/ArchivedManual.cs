@@ -35,7 +35,7 @@ internal sealed partial class ArchivedManual(string archive)
     private string[] Pages =>
         [
             Path.Combine(archive, "SECURITY.md"),
-            Path.Combine(archive, "deploy", "systemd", "README.md"),
+            .. Directory.GetFiles(Path.Combine(archive, "deploy"), "README.md", SearchOption.AllDirectories),
             .. Directory.GetFiles(Path.Combine(archive, "docs"), "*.md", SearchOption.AllDirectories),
         ];
 

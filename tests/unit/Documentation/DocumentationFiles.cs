@@ -25,7 +25,7 @@ public partial class DocumentationFiles
         .Concat(foldersWithReadme.Select(it => Path.GetFullPath(Path.Combine(Repository.Root, it, "README.md"))))
         .Append(Path.Combine(Repository.Root, "CONTRIBUTING.md"))
         .Append(Path.Combine(Repository.Root, "README.md"))
-        .Append(Path.Combine(Repository.Root, "deploy", "systemd", "README.md"))
+        .Concat(Directory.GetFiles(Path.Combine(Repository.Root, "deploy"), "README.md", SearchOption.AllDirectories))
         .ToDictionary(it => it, File.ReadAllText);
 
     [Fact]

@@ -26,7 +26,7 @@ public class TheOperatorsCommands
     [Fact]
     public void drop_removals_only_for_releases_that_cannot_read_them()
     {
-        var general = Lines("docs/operate/upgrade.md").Concat(Lines("docs/operate/scripts.md"));
+        var general = Lines("docs/operate/upgrade.md").Concat(Lines("deploy/README.md"));
 
         Assert.DoesNotContain(general, it => it.Contains($"/ {LoggedRemoval.Kind} /d", StringComparison.Ordinal));
     }
@@ -34,7 +34,7 @@ public class TheOperatorsCommands
     [Fact]
     public void restore_into_a_folder_that_git_ignores()
     {
-        var command = Lines("docs/operate/scripts.md")
+        var command = Lines("deploy/README.md")
             .Single(it => it.StartsWith("bash deploy/restore.sh --from", StringComparison.Ordinal));
 
         Assert.Contains("--data ./data-", command, StringComparison.Ordinal);

@@ -29,6 +29,8 @@ internal static partial class MovedPages
         ["/docs/manual/first-steps"] = "/docs/manual/operate/setup",
         ["/docs/manual/languages"] = "/docs/manual/concepts#languages",
         ["/docs/manual/managed-database"] = "/docs/manual/operate/postgresql",
+        ["/docs/manual/operate/kubernetes"] = "/docs/manual/operate/containers#clusters",
+        ["/docs/manual/operate/scripts"] = "/docs/manual#operators",
         ["/docs/manual/operations"] = "/docs/manual#operators",
         ["/docs/manual/partners/agenda"] = "/docs/manual/partners/feeds#lists-and-formats",
         ["/docs/manual/partners/places"] = "/docs/manual/partners/feeds#parameters",
