@@ -359,4 +359,196 @@ internal static class ActivityApiRules
             if there are none. Exports omit it, because it also depends on the host's opening hours and on the current time.
             """
         );
+
+    public static ApiRule Variants =>
+        new(
+            [ActivityOperations.ProposeActivity],
+            """
+            `PATCH /v1/activities/{id}` edits an activity, and `POST …/again` copies the activity to another date.
+
+            - **Member organisations.** A member is an organisation that is not a centre, such as a municipality. Invite members
+              with `inviteMembers`. A member can also own an activity in a network that [allows
+              it](/docs/manual/api/organisations#networks), and then sees all participants of that activity.
+            - **Unlisted.** An activity with `listed: false` can be found only through its link or QR code.
+            - **User-led evaluations.** If a service, such as a clinic, has commissioned the activity to get feedback from its
+              own users, list the service in `partners` with the role `commissioner`. A commissioner gets the same API responses
+              as the public, never sees who takes part, and cannot be an organiser of that activity. If you publish the results
+              as a report, you can add [recommendations](/docs/manual/api/updates#recommendations) for the service.
+            """
+        );
+
+    public static ApiRule PlaceAndAccess =>
+        new(
+            [ActivityOperations.ProposeActivity],
+            """
+            `location` says where an activity or a [weekly offering](/docs/manual/api/offerings) takes place. With
+            `{ "kind": "house", "centre": "kbt" }`, it takes place on that centre's premises, which the API calls its house. An
+            activity then has the centre's address, and `place` names the room. For any other venue, send
+            `{ "kind": "elsewhere" }`, and put the address and the town in `place`. An activity with the format `digital` is
+            online.
+
+            `access` says what people must do to take part: `walk-in`, `contact-first`, `sign-up` or `referral`. The public site
+            shows the label *Just come* only if `access` is `walk-in`. You can add a `price` as text, a last day for signing up
+            (`signUpUntil`), and the address of a sign-up form on another site (`signUpUrl`).
+            """
+        );
+
+    public static ApiRule AnswersOfHosts =>
+        new(
+            [ActivityOperations.AcceptActivity],
+            """
+            A partner or host agrees or declines with `POST …/organisers/{organisation}/accept` or `…/leave`, or under *Where
+            others name us* at the [desk](/docs/manual/concepts#the-desk), the web interface for staff. An organisation that
+            agrees in this way does not become an organiser.
+
+            The host's task lists the upcoming days on which the activity uses the host's premises, even if the activity is
+            unlisted. If those days change, the host is asked again. Until it answers, the public pages assume that the host's
+            previous answer still applies.
+            """
+        );
+
+    public static ApiRule SeatsByMode =>
+        new(
+            [ActivityOperations.Register],
+            """
+            Seats are counted separately for each mode of attendance, `physical` and `digital`. `pools` has one entry for each
+            mode that the activity offers.
+
+            `POST …/registrations` `{ mode, party, organisation?, shareOf? }` registers the person to whom the API key belongs.
+            `party` is the number of people that the registration covers. Requests are processed in the order of arrival. The
+            new registration has the state `registered` or `waitlisted`.
+
+            `POST …/registrations/{r}/cancel` frees a seat. The server offers it to somebody on the waiting list, who takes it
+            with `POST …/registrations/{r}/accept`.
+            """
+        );
+
+    public static ApiRule CheckingIn =>
+        new(
+            [ActivityOperations.AttendActivity],
+            """
+            **Attendance.** `POST …/registrations/{r}/attend` records that a participant came. You can undo that with `DELETE`
+            on the same path, until the activity is `reported`.
+            """
+        );
+
+    public static ApiRule MailToParticipants =>
+        new(
+            [ActivityOperations.Register],
+            """
+            **Notifications.** If a [mail server](/docs/manual/operate/mail) is configured, participants who have no API key get
+            an e-mail about their seat and about [each change](/docs/manual/api/activities#who-is-told). The subject line does
+            not say what or where the activity is, because other people may see the participant's inbox.
+            """
+        );
+
+    public static ApiRule CourseDays =>
+        new(
+            [ActivityOperations.ReshapeActivity],
+            """
+            An activity whose programme has several days is a course. You can change a course until its last day.
+            `days: [{ day, starts }]` moves each listed `day` of the course to the new time in `starts`. If a new programme
+            cancels the first or last day of a conference, its start or end follows.
+            """
+        );
+
+    public static ApiRule WhoIsTold =>
+        new(
+            [ActivityOperations.ReshapeActivity, ActivityOperations.ChangeActivity],
+            """
+            Participants can be affected by a change to the activity itself, to the centre where it takes place, or to the
+            weekly offering that it belongs to. After any such change, the server checks each participant's upcoming dates. If
+            the time, place, format or state of a date has changed, the participant gets an e-mail, and the page behind their
+            private link points out the change.
+
+            The activity's other organisers, including member organisations, get a notice about each such change, and also when
+            the title changes.
+
+            To fix the spelling of the place without notifying anybody, send `placeCorrection: true` in the `PATCH`.
+            """
+        );
+
+    public static ApiRule CausesOfRingFirst =>
+        new(
+            [ActivityOperations.ReshapeActivity],
+            """
+            A day says *Ring first* for these causes, until staff remove them:
+
+            - **The centre where the activity takes place is closed that day, or has shorter hours.** Staff move or cancel the
+              day, or press *It goes ahead anyway* on the activity's desk page.
+            - **The activity was created so that people can sign up for one date of a weekly offering, and that date of the
+              offering is cancelled.** Staff cancel the activity too, or restore that date.
+            - **The centre whose premises the activity would use (the [host](/docs/manual/api/activities#partners-and-hosts))
+              has declined.** Staff choose another place, or the host agrees.
+            - **The server was restored from a backup, and a change to the activity's time or place made after that backup was
+              lost.** Staff enter both time and place again, at the desk or with `POST …/shape`.
+            """
+        );
+
+    public static ApiRule NewsAboutIt =>
+        new(
+            [ActivityOperations.ConfirmActivity],
+            """
+            When you confirm an activity, the server publishes an announcement, which is an [update](/docs/manual/api/updates)
+            that appears in the news feeds of all organisers. The server revises the announcement when the activity changes
+            ([why](/docs/manual/design/feeds#announcements-of-activities)). To confirm without an announcement, send
+            `{ "announce": false }` with `POST /v1/activities/{id}/confirm`.
+
+            Withdrawing the announcement does not cancel the activity.
+            """
+        );
+
+    public static ApiRule DaysAtTheDesk =>
+        new(
+            [ActivityOperations.ReshapeActivity],
+            """
+            At the desk, staff edit a course as a list of days, each with a date, a start and an end.
+
+            The programme of each day consists of sessions. If staff move a day without changing its length, the sessions move
+            with it. If they change the day's length, the sessions keep their times as far as those fit within the new start and
+            end.
+            """
+        );
+
+    public static ApiRule WhoGetsWhichLink =>
+        new(
+            [ActivityOperations.ReplacePrivateLink],
+            """
+            `POST /v1/activities/{id}/registrations/{r}/private-link` revokes both of a participant's
+            [links](/docs/manual/privacy/access#private-links), and returns a new `privateLink`. A participant with an e-mail
+            address gets the new link by e-mail. If the participant has no e-mail address, give them the new seat link yourself.
+            On the site and at the desk, the button *Make a new link* also replaces the links. Somebody who has only the seat
+            link can press that button too. The server then replaces only the seat link, and the participant's own link keeps
+            working.
+
+            Partner organisations, and API keys that may write registrations but not read them, are not meant to see a
+            participant's stored details. Such a caller could try to get the participant's own link by changing the e-mail
+            address to one that it controls. When such a caller changes the address, the server therefore sends only the seat
+            link. Later e-mails also contain only the seat link, until an organiser enters another address.
+
+            When a partner creates a registration, however, the server e-mails the participant's own link to the address given.
+            A partner that enters its own address can therefore read all of the participant's details, until an organiser
+            corrects the address. The design page explains [why there are two links](/docs/manual/design/access#private-links).
+
+            When an organiser imports a list of participants, somebody on the list may already have signed up on the public
+            site. The import can then add details, such as an e-mail address, to that sign-up. The page that the sign-up's
+            private link opens does not show those added details, because a stranger could have signed up in that person's name.
+
+            A participant can choose *Lost your link?* on the activity's page to have their existing link e-mailed again, at
+            most once a day. If several sign-ups have the same address, one e-mail contains all their links. The request revokes
+            no link, and the page gives the same answer whether or not the address is registered.
+
+            When staff cancel a duplicate sign-up, the e-mail about the cancellation mentions the remaining sign-up only if both
+            have the same e-mail address.
+            """
+        );
+
+    public static ApiRule RepeatedRequests =>
+        new(
+            [ActivityOperations.Register],
+            """
+            A double click creates only one registration. The server also creates only one when a list that an organiser imports
+            repeats a person, when a program repeats its own `externalId`, or when a person registers twice with their own key.
+            """
+        );
 }

@@ -69,4 +69,66 @@ internal static class OfferingApiRules
             year, if it is at least five.
             """
         );
+
+    public static ApiRule Address =>
+        new(
+            [OfferingOperations.CreateOffering],
+            """
+            [`location`](/docs/manual/api/activities#place-and-access) says whether the offering takes place on a centre's
+            premises, which the API calls its house. Even if it does, send the centre's street address in `address`, because the
+            API does not fill it in. Without `address`, the offering's page tells visitors to ask for the address. If the centre
+            later moves, the server updates the offering's `town` and `address`.
+            """
+        );
+
+    public static ApiRule Period =>
+        new(
+            [OfferingOperations.ListOfferingDates],
+            """
+            `GET /v1/offerings/dates` lists the dates of offerings in [the agenda](/docs/manual/partners/feeds), for a period of
+            up to two months. A page has up to 2,000 dates, and `next` links to the following page.
+            """
+        );
+
+    public static ApiRule SingleDates =>
+        new(
+            [OfferingOperations.PutOfferingDate],
+            """
+            - To cancel one date, or give it other times: `PUT …/dates/2027-03-08` with `reason` to cancel it, or with the new
+              `times`.
+            - To hold the offering although the centre is closed that day: `PUT …/dates/2027-03-08` with `despiteClosing: true`.
+              Add `times` if they differ from the usual ones.
+            - To return a date to the usual schedule: `DELETE …/dates/2027-03-08`. This also removes that date's attendance
+              count.
+            - To record how many people came: `PUT …/dates/2027-03-08` with the number in `came`, and no other field.
+
+            The server does not record who comes to an offering. If you cancel or change a single date, the server deletes that
+            change and its reason a month after the date.
+            """
+        );
+
+    public static ApiRule StatesAndVisibility =>
+        new(
+            [OfferingOperations.CreateOffering],
+            """
+            - **States**: an offering goes through `draft` → `published` ↔ `paused`. An offering in any of these states can
+              become `ended`, which is final.
+            - **Unchecked**: staff confirm with `POST …/check` that an offering's details are still right. After 180 days
+              without a confirmation, the offering is hidden from the lists and the centre's calendar.
+            - **Members only**: `audience: members` shows the offering only to the organisations that belong to one of its
+              `networks`, as for [updates](/docs/manual/api/updates#members-only).
+            - **Another centre's house**: if an offering takes place on another centre's premises, that centre (the host) gets a
+              task when the offering is published. The host agrees or declines at the desk, or with `POST …/hosts/{centre}`
+              `{ agrees }`. If the host declines, all dates are labelled *Ring first*, which asks visitors to telephone before
+              they come, and the offering's owner gets a task. The label and the task remain until the offering moves to another
+              place or the host agrees. The host can see the offering's times, even if the offering is for members only. The
+              host is [notified](/docs/manual/api/activities#partners-and-hosts) when the times or `despiteClosing` change, and
+              when the offering is paused or ended.
+            - **Seats**: if people must sign up for one date, create an [activity](/docs/manual/api/activities) with the
+              offering's id in `offering`.
+            - **Calendars** are at `/calendars/offerings/{id}.ics` and `/calendars/centres/{id}/offerings.ics`. A participant's
+              family may see the calendar, and an offering's name can reveal a health problem. Calendar entries therefore have a
+              generic title, such as "Gruppe" (group) or "Kurs" (course), and do not say why a date was changed.
+            """
+        );
 }

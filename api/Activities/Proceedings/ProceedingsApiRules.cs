@@ -42,4 +42,28 @@ internal static class ProceedingsApiRules
             the title, an empty line and the text.
             """
         );
+
+    public static ApiRule MinutesAndGroupWork =>
+        new(
+            [ProceedingsOperations.PutMinutes],
+            """
+            In group work, participants discuss a question at several tables. Store the question with
+            `PUT …/groupwork/{question}`, and each table's answer with `PUT …/groupwork/{question}/tables/{table}`. Store the
+            minutes of the activity with `PUT …/minutes`.
+
+            Participants approve the minutes after the activity with `POST …/minutes/agree` `{ hash }`, where `hash` identifies
+            the text that they have read.
+            """
+        );
+
+    public static ApiRule ReportContents =>
+        new(
+            [ProceedingsOperations.ReportMarkdown],
+            """
+            `GET …/report.md`, `.html` and `.docx` combine the minutes and group work with attendance figures and evaluation
+            results. They leave out the participants' names and the evaluation's free-text answers. These documents are public
+            once the activity is `reported`. They omit the attendance if nobody was counted or checked in. An update that was
+            made from the minutes names the activity in `source`. Only its owner sees that field while the activity is unlisted.
+            """
+        );
 }

@@ -170,4 +170,147 @@ internal static class ConsultationApiRules
             - With `hidesVerdicts`, other centres' verdicts are hidden until all have given a verdict or signing has ended.
             """
         );
+
+    public static ApiRule Registering =>
+        new(
+            [ConsultationOperations.DiscoverConsultation],
+            """
+            A consultation goes through the states `discovered` → `open` → `closed`. Its owner, or the centre that leads the
+            response (the lead), changes the state with `POST /v1/consultations/{id}/open` and `…/close`.
+
+            If staff enter a deadline without a time at the desk, it is set to 23:59.
+
+            Before you register a consultation, check whether it already exists with `GET /v1/consultations?url=` or
+            `?reference=`.
+
+            A consultation can name a `network`, and list any of the [five recovery topics](/docs/manual/partners/feeds#feeds)
+            in `topics`. Lists, feeds and the search can filter by both fields. When the response is submitted, the news update
+            that announces it gets the same network and topics.
+            """
+        );
+
+    public static ApiRule LeadAndParties =>
+        new(
+            [ConsultationOperations.BeginResponse],
+            """
+            The consultation's owner or a coordinator of the national network creates the response with `POST …/response`. In
+            `lead`, name the centre that manages the response. In `centres`, name the other organisations that write and sign it
+            (the parties). Despite its name, that field also accepts member organisations. Organisations that do not take part
+            get `404` for the response. The lead can give the response up with `POST …/response/abandon`, and return it to
+            `drafting` with `POST …/response/reopen`.
+
+            A response without `leadFinishes` follows a timetable (the consultation's `plan`), with separate periods for
+            drafting, comments and signing.
+            """
+        );
+
+    public static ApiRule ChangingParties =>
+        new(
+            [ConsultationOperations.AddParty],
+            """
+            You can add and remove parties until the response is submitted. The lead adds a centre or a member with
+            `PUT …/response/centres/{id}`.
+
+            A party leaves with `DELETE …/response/centres/{id}`.
+
+            A [task](/docs/manual/api/organisations#tasks) informs the parties when the lead has sent or abandoned the response.
+            Staff dismiss this task at the desk; otherwise it remains for at least 60 days.
+            """
+        );
+
+    public static ApiRule WritingSections =>
+        new(
+            [ConsultationOperations.PutSection],
+            """
+            A response consists of numbered sections. The lead adds a section by sending `PUT …/sections/{n}` with the next
+            unused number and `If-None-Match: *`. Editors at the lead centre, and at the organisations in the section's
+            `contributors`, edit it by sending the same request with its `ETag` in `If-Match`.
+            """
+        );
+
+    public static ApiRule CommentsAndAmendments =>
+        new(
+            [ConsultationOperations.ProposeAmendment, ConsultationOperations.WriteComment],
+            """
+            `POST …/sections/{n}/comments` starts a thread of comments, or replies to an existing thread if you name it in
+            `thread`. `POST …/sections/{n}/amendments` proposes an amendment, which replaces one passage of the section with the
+            text in `replacement`.
+
+            The section's contributors or the lead accept an amendment, or reject it with a reason. Its author then gets the
+            task `response.decided`, as do the other writers in a thread that somebody resolves. To preview the merged text,
+            read `result` in `GET …/amendments/{a}`.
+            """
+        );
+
+    public static ApiRule StoredLetter =>
+        new(
+            [ConsultationOperations.SubmitResponse],
+            """
+            `GET …/response/export.md`, `export.html` and `export.docx` return the response as a letter, which says who signed,
+            with which reservations or exceptions, and who dissented.
+
+            The lead submits the response with `POST …/response/submit`, and names in `contact` the person who will answer the
+            issuer's questions. The server permanently stores the letter as a file in the chosen `format`, together with the
+            file's SHA-256 hash. `GET …/submission` and `…/submission/file` are then public, and `GET /v1/submissions/{sha256}`
+            finds a submission by its file's hash.
+
+            The server sends nothing to the issuer, so the lead must send the file. Afterwards, the lead can record how the file
+            was sent and received with `PATCH …/submission`.
+            """
+        );
+
+    public static ApiRule ErasingParts =>
+        new(
+            [ConsultationOperations.RedactResponse],
+            """
+            The lead can permanently erase parts of a response with `POST …/response/redactions`, giving a `reason` for the
+            audit log. At the desk, the lead can [erase sections, and the statements in which parties explained their
+            verdicts](/docs/manual/privacy/requests#erase-a-name-in-a-joint-text).
+            """
+        );
+
+    public static ApiRule Publicity =>
+        new(
+            [ConsultationOperations.DiscoverConsultation],
+            """
+            Unless it is an op-ed, a consultation is public as soon as you register it. Its reminders and its closing are
+            scheduled relative to its `deadline`, or to the time of the hearing (`heldAt`) once that is known. An op-ed has no
+            such automatic steps.
+            """
+        );
+
+    public static ApiRule BeginningAtTheDesk =>
+        new(
+            [ConsultationOperations.BeginResponse],
+            """
+            At the desk, the lead pastes a draft, chooses the parties and presses *Ask for answers*, which asks each party
+            whether it will sign. If the lead chooses *Write together first* instead, the parties work on the draft together
+            before they are asked to sign. In both cases, the response has `leadFinishes: true`.
+
+            The desk's text editor cannot open Word files, so copy the text and paste it.
+            """
+        );
+
+    public static ApiRule NoticeTypes =>
+        new(
+            [ConsultationOperations.ListNotices],
+            """
+            A notice informs a centre's staff that something has happened. `GET /v1/centres/{id}/notices` lists a centre's
+            notices, oldest first.
+
+            - `consultation.plan_moved` `response.begun` `response.party_added` `response.party_left` `response.lead_changed`
+              `response.frozen` `response.signing` `response.reopened` `response.ready` `response.not_ready`
+              `response.submitted` `response.outcome` `response.abandoned`: sent to the centres that take part in the joint
+              response.
+            - `response.reminder` `response.findings_open` `response.signature_lapsed`: sent to the centres that still have to
+              act on the joint response.
+            - `activity.invited` `activity.accepted` `activity.declined` `activity.left` `activity.confirmed`
+              `activity.reshaped`: sent to organisers and invited centres.
+            - `activity.named`: sent to [partners and hosts](/docs/manual/api/activities#partners-and-hosts). The host, whose
+              premises the activity uses, also gets `activity.reshaped`, unless the activity is unlisted.
+            - `source.failing` `source.silent` `source.stopped` `source.merge_proposed` `source.item_held`: sent to the centre
+              that imports news from the [source](/docs/manual/api/sources).
+            - `webhook.disabled`: sent to the webhook's organisation.
+            """
+        );
 }

@@ -51,4 +51,14 @@ internal static class WaitingApiRules
             and `hours.season` before Christmas, Easter and July.
             """
         );
+
+    public static ApiRule Order =>
+        new(
+            [WaitingOperations.ListWaiting],
+            """
+            A task is something that a centre's staff need to do, such as answering an invitation.
+            `GET /v1/centres/{id}/waiting` lists a centre's tasks, the soonest `deadline` first. The reference lists their
+            [types](/docs/manual/reference/types#tasks).
+            """
+        );
 }

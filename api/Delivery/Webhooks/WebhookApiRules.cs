@@ -80,4 +80,49 @@ internal static class WebhookApiRules
             Use a replay for changes that happened while it was disabled.
             """
         );
+
+    public static ApiRule Filters =>
+        new(
+            [WebhookOperations.RegisterWebhook],
+            """
+            `POST /v1/webhooks` `{ url, types?, organisation? }` registers a webhook for your organisation, and needs the role
+            editor. `types` lists the [types of changes](/docs/manual/reference/types#changes) that you want to receive. For
+            your own activities, you can also receive `registration.offered` (a person on the waiting list is offered a seat),
+            `registration.seated` and `registration.cancelled`. An ordinary sign-up for a free seat sends none of these events,
+            and neither does a participant who cancels their own registration.
+
+            To filter a webhook by content, set its field `selection` to the URL of a public list with
+            [filters](/docs/manual/partners/feeds), such as `/feeds/joint.rss?topic=hope,empowerment` or
+            `/v1/agenda?place=hamar`. The webhook then gets only the changes of that list's items. To remove the filter, set
+            `selection` to an empty string. A selection never filters out `registration.*` events.
+
+            If `selection` is a URL of the agenda (the list of upcoming dates), you are also notified of changes to the centres
+            in that agenda. If it filters by `region` or `place`, you are notified of changes to the centres in that area. After
+            such a change, read the whole list again: a centre that moves or closes changes many items at once. No webhook is
+            sent for an item that leaves the list only because its date has passed.
+            """
+        );
+
+    public static ApiRule Retries =>
+        new(
+            [WebhookOperations.ListDeliveries],
+            """
+            A failed delivery is retried up to nine times. The waits between attempts are about 5 seconds, 5 and 30 minutes, and
+            2, 5, 10, 14, 20 and 24 hours. A wait is never shorter than your `Retry-After`.
+            """
+        );
+
+    public static ApiRule Managing =>
+        new(
+            [WebhookOperations.ChangeWebhook],
+            """
+            - `GET /v1/webhooks/{webhook}/deliveries` lists the deliveries of the last 30 days.
+            - `POST …/deliveries/{id}/replay` sends one event again, with the same id; `POST …/replay` `{ since }` sends all
+              changes whose sequence number (`seq` in `/v1/changes`) is greater than `since`.
+            - `POST …/test` sends `webhook.test` and returns the result.
+            - `POST /v1/webhooks/{webhook}/rotate` creates a new secret; the old one also remains valid for 24 hours
+              (`overlapHours`).
+            - `PATCH /v1/webhooks/{webhook}` with `disabled: false` enables a webhook that was disabled.
+            """
+        );
 }

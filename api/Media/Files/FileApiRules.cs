@@ -42,4 +42,38 @@ internal static class FileApiRules
             have up to 20 files. A file that is attached to no update or page is deleted after 30 days.
             """
         );
+
+    public static ApiRule Replacing =>
+        new(
+            [FileOperations.UploadFile],
+            """
+            To replace a file:
+
+            1. Upload the new version with `replaces` set to the `id` of the old version.
+            2. `PATCH` the update with the new `id` in `files`. This creates a new revision of the update. If other centres
+            co-publish the update, send `newContent: false` for a correction, or `true` if they must accept the update again
+            ([consent](/docs/manual/api/updates#consent)).
+
+            The file's `url` stays the same and returns the newest version, so you can put it on a poster. Each version also has
+            a `versionUrl`, which returns only that version. Earlier versions stay readable; they are downloaded under a name
+            that begins with *gammel versjon* (old version). To erase them, send `"eraseOldFiles": true` in the same `PATCH`, or
+            in a later one.
+
+            `DELETE /v1/files/{id}` erases a version that is not attached to any update or page.
+            """
+        );
+
+    public static ApiRule SearchAndPersonalData =>
+        new(
+            [FileOperations.UploadFile],
+            """
+            The search indexes roughly the first 100 pages of each file, including headers, cells that contain text, and
+            filled-in form fields.
+
+            The server also checks files for personal data. This check covers some parts that the search does not index:
+            comments, deletions in tracked changes, long numbers in Excel cells, descriptions of pictures, and the author and
+            title in the file's properties. The desk [asks for confirmation](/docs/manual/privacy#the-check-before-publishing)
+            before a file with possible personal data becomes public. The API publishes such a file without asking.
+            """
+        );
 }

@@ -34,4 +34,17 @@ internal static class PictureApiRules
             it.
             """
         );
+
+    public static ApiRule InUpdates =>
+        new(
+            [PictureOperations.UploadPicture],
+            """
+            For several pictures, send up to 30 in `pictures`, such as `[{"id": "pic-…", "caption": "Bålet", "credit": "KBT"}]`.
+            `byline` names the update's author. When another centre agrees to co-publish the update, its
+            [consent](/docs/manual/api/updates#consent) also covers the captions, credits and byline.
+
+            `DELETE /v1/pictures/{id}` erases a picture everywhere. [Redacting](/docs/manual/api/updates#redact) a revision of
+            an update in all languages also erases that revision's pictures, unless they are used elsewhere.
+            """
+        );
 }

@@ -32,4 +32,21 @@ internal static class RecommendationApiRules
             current text has an answer.
             """
         );
+
+    public static ApiRule Steps =>
+        new(
+            [RecommendationOperations.PutRecommendations],
+            """
+            A report is an update that has the field [`material`](/docs/manual/api/files#materials). It can have up to 50
+            recommendations, each of which proposes an action to a health or welfare service, such as a clinic. Everybody who
+            can read the report can read them. They disappear when the report is withdrawn or erased.
+
+            1. The owner of the report writes the recommendations with `PUT …/recommendations`.
+            2. The service answers with `PUT …/recommendations/{number}/answer`: `will-do`, `partly` or `will-not`.
+            3. At a later follow-up, the report's owner or the service records what has been done about the recommendation, with
+            `POST …/recommendations/{number}/seen`.
+
+            [Tasks](/docs/manual/api/organisations#tasks) remind the organisations to answer and to follow up.
+            """
+        );
 }

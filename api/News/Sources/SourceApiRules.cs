@@ -1,4 +1,5 @@
 using NetworkBackend.Api.Http.Documents;
+using NetworkBackend.Api.Intake;
 
 namespace NetworkBackend.Api.Sources;
 
@@ -51,6 +52,121 @@ internal static class SourceApiRules
               the text.
             - **Titles** that a program generated, such as "Untitled" or a cut-off start of the text, are replaced by the
               first sentence of the text.
+            """
+        );
+
+    public static ApiRule ImportedItems =>
+        new(
+            [SourceOperations.RegisterSource],
+            """
+            Editors add a source with `POST /v1/centres/{id}/sources` `{ address, label, language?, held? }`. The format is
+            detected from the content: RSS 0.9x to 2.0, RDF, Atom 0.3 and 1.0, JSON Feed. If you set `held`, every imported item
+            stays a draft until an editor publishes it. If the scopes of your API key lack `updates.publish`, the server always
+            sets `held`.
+
+            Each item of the feed becomes an [update](/docs/manual/api/updates) with `origin: imported`. The update gets the
+            item's original publication date. If all items of the feed have the same date, the server uses the time of import
+            instead.
+
+            - When an item changes at the source, its update gets a new revision with the new text and link. Once a person has
+              edited the text on this server, changes in the feed are no longer applied.
+            - If only an item's link changes, the server normally keeps the old link, because some feeds have new links at every
+              poll. It does store the new link if the update has been revised but still has its first link. The reason is that a
+              website may remove a person's name from a title first, and from the post's URL later.
+            - A change in the source's feed never erases earlier revisions, but [staff can erase
+              them](/docs/manual/privacy/requests#erase-a-name-in-a-text).
+            - An item that disappears from its source remains published on this server.
+            - Imported updates cannot be co-published (`409 update.imported_not_joint`).
+            """
+        );
+
+    public static ApiRule Moving =>
+        new(
+            [SourceOperations.ChangeSource, SourceOperations.RemoveSource],
+            """
+            When a website moves, change its source's `address` with `PATCH /v1/sources/{id}`, or with *Change the address* at
+            the desk. The server then imports no post twice, and does not bring back the posts that staff have withdrawn or
+            erased. If the move gives the posts new ids and URLs, the server recognises them by their text and date. An
+            unrecognised post from before the move stays away if it has the same time of publication as a withdrawn or erased
+            post. A removed post can come back if that time has changed too, or if the feed has no dates.
+
+            If you remove a source, the updates that were imported from it stay published. If you later add the same website as
+            a new source, posts that staff have erased may be imported again.
+            """
+        );
+
+    public static ApiRule Notices =>
+        new(
+            [SourceOperations.GetSourceHealth],
+            """
+            `GET /v1/sources/{id}/health` returns the source's `state`, `flaws` (what was wrong with the feed) and `dropped`
+            (items that were not imported). The centre gets a [notice](/docs/manual/api/organisations#notices) when a source
+            keeps failing, or has had no new posts for a long time.
+            """
+        );
+
+    public static ApiRule Duplicates =>
+        new(
+            [IntakeOperations.ListMergeProposals],
+            """
+            Within one source, items are identified by their ids, or by their URLs if they have no ids. Each item is also
+            compared with the items of the centre's other sources, and with the centre's own updates. It is a duplicate if it
+            has the same URL, or nearly the same title and text. To count as nearly the same, two texts must be at least 90 %
+            alike, name the same numbers, weekdays and months, and be published within 5 days of each other.
+
+            If a post has been imported, and the centre later publishes the same news directly on this server, the imported
+            update gets the state `merged`. It disappears from all feeds, and its field `mergedInto` has the id of the new
+            update. Only the centre can still read the merged update's texts. If the centre erases a text of the new update, the
+            server erases the merged update's texts too.
+
+            If the server is unsure whether two updates are duplicates, it lists the pair in
+            `GET /v1/centres/{id}/merge-proposals` for an editor to decide. To merge an imported update permanently, send
+            `POST /v1/updates/{id}/merge` with `If-Match` and `{ into }`, the id of the update to keep. To keep both updates,
+            send `DELETE …/merge-proposals/{update}/{into}`.
+            """
+        );
+
+    public static ApiRule OnePostInSeveralWays =>
+        new(
+            [SourceOperations.RegisterSource],
+            """
+            A source, the [WordPress import](/docs/manual/operate/wordpress) and a [mirror](/docs/manual/api/mirror) can each
+            deliver the same post, in any order. The server recognises the post by its owner and its URL on the original
+            website. When it compares URLs, it ignores the scheme, `www.`, a trailing slash and tracking parameters. When a post
+            is erased, the server keeps a hash of its URL, so that the post is not imported again.
+
+            - **The post arrives again, by another of the three routes.** It stays one update with one id. Its text comes from
+              the mirror if there is one, otherwise from the WordPress import, and otherwise from the source. Even if the text
+              comes from a mirror, the WordPress import adds the post's files, gallery and tags.
+            - **Staff have changed only the post's tags, topics or networks.** The server keeps their changes, and still applies
+              corrections from the website.
+            - **Staff have edited anything else, or erased a part of the post.** No mirror or import overwrites the post. A
+              mirror's request returns the result `ignored`.
+            - **Staff have already written the same news on this server.** Their update is never overwritten or deleted, and a
+              mirror's request returns `ignored`. The incoming post counts as the same news if it is a
+              [duplicate](/docs/manual/api/sources#duplicates) of their update, or if both have the same `originalUrl` and are
+              dated within 14 days of each other.
+            - **Staff have withdrawn or erased the post.** A mirror or WordPress import cannot create a new post with the same
+              original URL, even under another id. A source imports a post with that URL only if its date differs from that of
+              the removed post.
+            - **The mirror sends the post under a new id.** If the URL, title, date and wording are unchanged, the server
+              assigns the new id to the existing update. Differences in markup do not count. Deleting the old id then does
+              nothing. If the mirror deleted the old id first, or staff have edited the update, only the URL, title and date
+              need to match.
+            - **The mirror keeps sending the post under both the old and the new id.** The request for one of the ids returns
+              `ignored`. The post with that id becomes a separate update once the two texts differ, unless staff have edited,
+              withdrawn or erased the existing update.
+            - **Several different posts have arrived with the same URL.** The server no longer uses that URL to recognise a
+              post, or to block a post that staff have removed. If a mirror resends a post that staff have removed, the server
+              still recognises it by its title, wording and date. If staff erased the post, only a hash of the text is left to
+              compare, so the markup must be identical too.
+
+            One post can be stored as several updates (copies) if it was first imported without its URL, or before release
+            0.8.0. Lists then show the copy that staff have edited. If staff have edited none, lists show the copy from the
+            mirror, or else the copy from the WordPress import, or else the copy from a source. The other copies get the state
+            `merged`, and their URLs lead to the update that is shown. Erasing the post also erases its merged copies at once.
+            Copies that have not been merged are erased at the next run of the mirror or the WordPress import, unless staff have
+            edited them.
             """
         );
 }

@@ -180,4 +180,69 @@ internal static class UpdateApiRules
             update, but not add any.
             """
         );
+
+    public static ApiRule Scopes =>
+        new(
+            [UpdateOperations.DraftUpdate],
+            """
+            If an API key is limited to certain scopes, it can read and change only what these permissions allow:
+
+            - `updates.read`. Reads: drafts, and [members-only](/docs/manual/api/updates#members-only) updates. Changes:
+              nothing.
+            - `updates.write`. Reads: the same as `updates.read`. Changes: drafts.
+            - `updates.publish`. Reads: the same as `updates.read`. Changes: publishes, schedules, withdraws, merges and redacts
+              updates. Together with `updates.write`, it also edits published updates and scheduled drafts.
+            - `consents.write`. Reads: updates that the centre is invited to co-publish. Changes: the centre's answer to the
+              invitation.
+            - `sources.write`. Reads: updates that were imported from the centre's sources (feeds of other websites). Changes:
+              [sources](/docs/manual/api/sources).
+            - any other. Reads: what the public sees. Changes: nothing.
+
+            These limits on reading apply to lists, feeds, search, the change log and event streams, too. The reference of
+            `POST /v1/activities/{id}/confirm` says which permission a key needs to publish or change the [announcement of an
+            activity](/docs/manual/api/activities#news-about-the-activity).
+            """
+        );
+
+    public static ApiRule MemberOrganisations =>
+        new(
+            [UpdateOperations.DraftUpdate],
+            """
+            A member is an organisation that is not a centre, such as a municipality. Invite members to co-publish with
+            `inviteMembers`. They accept or decline as centres do, and are listed in the update's field `members`; `centres`
+            lists only centres.
+
+            A member can own an update if the update belongs to a network that [allows
+            it](/docs/manual/api/organisations#networks). The update's field `ownerKind` is then `member`. Such an update
+            appears in the feed `all` and in the feeds of its topics only if a centre co-publishes it.
+            """
+        );
+
+    public static ApiRule TimeOfPublication =>
+        new(
+            [UpdateOperations.ScheduleUpdate],
+            """
+            `publishAt` in `POST /v1/updates`, or `PUT …/schedule` with `If-Match`, sets the time at which the server publishes
+            a draft.
+
+            Send a time with its UTC offset, or local Norwegian time without one (`2026-12-01T09:00`). Local times that are
+            skipped or repeated when summer time begins or ends return `422`, and the error says what to send instead.
+            """
+        );
+
+    public static ApiRule MediaAndMaterials =>
+        new(
+            [UpdateOperations.DraftUpdate],
+            """
+            An update's field `media` lists up to 20 links to video or audio, such as
+            `{ "kind": "film", "url": "https://…", "seconds": 720, "captions": true }`. For a podcast, link to the audio file
+            itself, with its `mediaType` and `bytes`, so that RSS feeds include the file as an `enclosure`.
+
+            A material is an update that stays useful for years, such as a report or a booklet. To mark an update as a material,
+            send for example `"material": { "kind": "booklet", "forWhom": ["relatives"] }`. The site then lists the update on
+            the page `/ressurser` (resources), however old the update is. `forWhom` names the intended readers, and does not
+            restrict access. Without `forWhom`, the material is meant for everybody. `"isMaterial": false` in a `PATCH` makes
+            the material an ordinary update again. `GET /v1/updates?isMaterial=true` lists all materials.
+            """
+        );
 }

@@ -58,4 +58,26 @@ internal static class CentreApiRules
             no `times`.
             """
         );
+
+    public static ApiRule Ids =>
+        new(
+            [CentreOperations.PutCentre],
+            """
+            An organisation is either a centre or a member, such as a municipality or an association. No two organisations can
+            have the same id. The ids of networks are in a separate namespace.
+
+            Only the operator can create a centre. A program that manages profiles, people or networks needs a key from the
+            operator.
+            """
+        );
+
+    public static ApiRule SingleFields =>
+        new(
+            [CentreOperations.PatchCentre],
+            """
+            `PATCH` changes individual fields of a centre, including those nested in `contact` and `board`; an empty string
+            clears a text field. The site does not show `board`: a centre describes its board on a [page of its
+            own](/docs/manual/api/organisations#pages-of-the-site).
+            """
+        );
 }

@@ -110,4 +110,43 @@ internal static class NetworkApiRules
             Operators can still record past memberships, and reopen the network by setting a later last day.
             """
         );
+
+    public static ApiRule Joining =>
+        new(
+            [NetworkOperations.InviteMember, NetworkOperations.ApplyForMembership],
+            """
+            An organisation belongs to a network when both sides agree. Either the network's coordinator invites the
+            organisation (`POST /v1/networks/{id}/invitations`), or the organisation applies (`POST …/applications`). The other
+            side then accepts (`POST …/members/{member}/accept`). A membership goes through the states `invited` or `applied` →
+            `active` → `left`. An organisation that has left can join again.
+            """
+        );
+
+    public static ApiRule ListOfMembers =>
+        new(
+            [NetworkOperations.SyncMemberships],
+            """
+            `PUT /v1/networks/{id}/members:sync` adds or changes many memberships in one request. Send a list of 1 to 1,000
+            organisations, without duplicates. The memberships of organisations that are not in the list stay as they are.
+            """
+        );
+
+    public static ApiRule Posting =>
+        new(
+            [NetworkOperations.PutNetwork],
+            """
+            If a network has `membersPublish: true`, its member organisations (those that are not centres) can publish their own
+            updates and activities in it. If you switch `membersPublish` off, or a member leaves, existing updates and
+            activities stay in the network.
+
+            A coordinator records the yes of an [organisation that never signs
+            in](/docs/manual/networks#include-organisations-that-never-sign-in) with
+            `POST /v1/networks/{id}/members/{member}/record-yes`. The network's report lists it in `accordingToCoordinator`.
+
+            You can add an update, activity, offering or consultation to a network only if its owner belongs to the network, and
+            the network has not closed. Operators are exempt from that rule. To remove an update from the network permanently, a
+            coordinator sends a `reason` to `POST /v1/networks/{id}/updates/{update}/remove`. Activities, offerings and
+            consultations have the same operation.
+            """
+        );
 }

@@ -62,4 +62,84 @@ internal static class OpenDoorsApiRules
             When the clocks change, an overnight period is an hour shorter or longer.
             """
         );
+
+    public static ApiRule Hours =>
+        new(
+            [OpenDoorsOperations.PutHours],
+            """
+            `GET /v1/centres/{id}/hours` returns the opening hours. The centre's editors replace them with `PUT`. Send
+            `If-None-Match: *` the first time, and afterwards the `ETag` in `If-Match`.
+
+            `checked` is the day on which staff last confirmed that the hours are right. `POST …/hours/check` sets it to today.
+
+            `stepFree` says whether the entrance is step-free: `yes`, `no` or `not-stated`. The centre's [weekly
+            offerings](/docs/manual/api/offerings) do not inherit this value, because a group may meet upstairs. Each offering
+            describes its accessibility in its own field `facilities`.
+
+            A centre has one `telephone` and one `address`. They appear both in its opening hours and in the field `contact` of
+            `/v1/centres/{id}`. Changing them in either resource updates both resources and both `ETag`s.
+            """
+        );
+
+    public static ApiRule WeeklyTimes =>
+        new(
+            [OpenDoorsOperations.PutHours],
+            """
+            Each entry in `times` applies on the days of the week in its `days`, in Norwegian local time. The weekly times do
+            not apply on Norway's twelve public holidays, unless `holidays` is `open`.
+
+            Each entry in `exceptions` overrides the weekly times on the days from `date` to `until`. By default, the centre is
+            closed on those days. If the entry has `times`, the centre is open at those times instead. `asUsual: true` confirms
+            that the usual times apply, for example on Christmas Eve.
+
+            If `ends` is not later than `starts`, the opening period ends on the next day. Only a holiday or exception on the
+            day on which the period starts affects it. For example, closing the centre on a Saturday does not shorten a period
+            from Friday 20:00 to Saturday 02:00.
+
+            `onClosedDays` says whether the `times` of an exception also apply to days of the week on which the centre is
+            normally closed, and to public holidays. The default is true for an exception of one day, and false for a longer
+            one. For example, an exception that shortens the hours for all of July does not open a weekday-only centre at
+            weekends. The following exception opens the centre on every day of Easter:
+
+            ```json
+            { "date": "2027-03-25", "until": "2027-03-29", "times": [{ "starts": "12:00", "ends": "16:00" }], "onClosedDays": true }
+            ```
+
+            An exception is deleted a month after its last day, because the text in its `reason` may name a person.
+            """
+        );
+
+    public static ApiRule States =>
+        new(
+            [OpenDoorsOperations.ListDoors],
+            """
+            `GET /v1/doors` lists each centre's current opening status, address and telephone number, beginning with the centres
+            that are open now. `?place=Elverum` sorts the centres by their distance from the town of Elverum.
+
+            `state` has these values:
+
+            - `open` `opens-later` `has-closed` `closed-today`: staff have confirmed the hours within the last 60 days.
+              `opens-later` and `has-closed` refer to today. If an exception closes the centre today, it is shown as closed even
+              if the hours have not been confirmed.
+            - `ring-first`: visitors should telephone before they come. The centre has entered no hours, has not confirmed them
+              for 60 days, or has asked visitors to call first; or today is outside the period in which its hours apply (`from`
+              to `until`).
+            - `no-visits`: the centre cannot be visited.
+
+            For a centre without a telephone number, the field `instead` names the nearest centre that is open now and has a
+            number. If there is no such centre, show your visitors the number of the Norwegian mental health helpline, 116 123.
+
+            `place` takes places as people type them: `gjovik`, `2406`, `Oslo S`, a whole address.
+            """
+        );
+
+    public static ApiRule HelpWords =>
+        new(
+            [OpenDoorsOperations.PutHelpWords],
+            """
+            When a visitor searches for certain terms, such as `crisis`, the site shows where to get help. `GET /v1/help-words`
+            lists these terms, each with the advice that is shown. An editor of any centre can replace the list with
+            `PUT /v1/help-words`.
+            """
+        );
 }

@@ -36,4 +36,45 @@ internal static class PersonApiRules
             | erase a person | if their organisation registered the person, and the person has no role | everybody |
             """
         );
+
+    public static ApiRule Colleagues =>
+        new(
+            [PersonOperations.RegisterPerson],
+            """
+            A leader registers a colleague with `POST /v1/persons`, and gives them a role with
+            `PUT /v1/centres/{id}/staff/{person}`. Member organisations also use the paths under `/v1/centres/{id}` for their
+            staff and tasks, with their own id.
+
+            If your new colleague also has a role in another organisation on this server, register them as a new person in your
+            organisation. Sign-ins, keys and tasks are separate for each organisation.
+
+            **People themselves** can read, correct, export and erase their personal data, and link an identity, using their own
+            API key or session. The exception is a person who has roles in several organisations, or has an operator key: an
+            operator must do these things for them. Without this rule, a leader could issue a key in the person's name, and use
+            it to reach the person's data at other organisations.
+            """
+        );
+
+    public static ApiRule OneOrganisation =>
+        new(
+            [PersonOperations.LinkIdentity],
+            """
+            **An identity** is a person's account at an [identity
+            provider](/docs/manual/api/authentication#tokens-of-an-identity-provider). The person links the identity using an
+            API key from one organisation, and can then sign in with the identity only for that organisation. When the person
+            gets a role in another organisation, link the identity again with `POST /v1/persons/{id}/identities`.
+            """
+        );
+
+    public static ApiRule SubjectsAndLevels =>
+        new(
+            [PersonOperations.LinkIdentity],
+            """
+            Some issuers, such as Ansattporten, give the same person a different `sub` at each website that they sign in to.
+            Link the identity again with each website's token.
+
+            **Assurance levels.** `acr` in the issuer's configuration lists the accepted assurance levels of a sign-in. A token
+            with another level gets `401` with `acr_values` in `WWW-Authenticate` (RFC 9470).
+            """
+        );
 }

@@ -45,4 +45,29 @@ internal static class AuditApiRules
             A request searches at most 1,000 events, so a page can be short or empty and still have a `next`.
             """
         );
+
+    public static ApiRule Entries =>
+        new(
+            [AuditOperations.ListAudit],
+            """
+            `GET /v1/audit` lists the entries, newest first. Operators see everything. An organisation's leaders see what was
+            done on behalf of their organisation. Staff with the role editor or reader cannot read the audit log, but can list
+            an update's versions with `…/revisions`.
+
+            `data` is the stored event, which can contain ids, hashes of texts, organisations' profiles, descriptions of
+            activities, and section titles of joint responses.
+            """
+        );
+
+    public static ApiRule Continuing =>
+        new(
+            [AuditOperations.VerifyAudit],
+            """
+            `GET /v1/audit/verify` checks that nobody has altered the stored events, by computing their hashes again. Each
+            request checks as many events as it can in about two seconds. To continue, request the URL in the response's field
+            `next`. The field `broken` is `null` if the checked events are intact, and otherwise names the first altered event:
+            `{ "stream", "version", "position", "problem" }`. The log is intact if you reach the end (`next` is `null`) and
+            `broken` was `null` in every response.
+            """
+        );
 }

@@ -42,4 +42,14 @@ internal static class ChangeApiRules
             from the listed `sha256`. The same holds for imported and mirrored updates, which always have their current revision.
             """
         );
+
+    public static ApiRule MembersOnly =>
+        new(
+            [ChangeOperations.ListChangesOfMembers],
+            """
+            **Members only.** `/v1/changes/networks/{id}/members` lists, in the same format, changes to content that only the
+            network's centres and member organisations may see. An update that no longer belongs to the network appears as
+            `update.revised` with `deleted: true`. Keep one cursor for each network.
+            """
+        );
 }
