@@ -15,6 +15,16 @@ namespace NetworkBackend.Silo.Storage;
 /// erasure, once no older transaction needs the rows, and each night until all tables are done. It also runs after each start, in case a crash prevented it.
 /// It leaves out the tables that an operator or another silo has rewritten meanwhile.
 /// </summary>
+/// <remarks>
+/// <para>
+/// If a backup or another session locks a table for half a second, the server tries again ten minutes later. If a table cannot be rewritten
+/// within ten seconds, a warning names it, and the server tries again the next night.
+/// </para>
+/// <para>
+/// The stored contents of pictures and files need no rewrite, because each is encrypted with its own key. Erasing that key from the table
+/// <c>picture</c> or <c>file</c> makes the contents unreadable.
+/// </para>
+/// </remarks>
 internal sealed partial class ErasedTables(
     StorageStart start,
     IDatabase database,

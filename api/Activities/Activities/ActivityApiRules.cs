@@ -234,7 +234,7 @@ internal static class ActivityApiRules
             [ActivityOperations.ChangeActivity],
             """
             **Tags.** `tags` are free keywords, as on updates. The activity's
-            [announcement](/docs/manual/api/activities#news-about-the-activity) gets the same tags. A `PATCH` that replaces
+            [announcement](/docs/activities#confirmActivity) gets the same tags. A `PATCH` that replaces
             the whole description (`profile`) but omits `tags` keeps the stored tags.
             """
         );
@@ -243,7 +243,7 @@ internal static class ActivityApiRules
         new(
             [ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity],
             """
-            `starts` and `ends` take the same forms as [`publishAt`](/docs/manual/api/updates#schedule). If the exact time
+            `starts` and `ends` take the same forms as [`publishAt`](/docs/updates#scheduleUpdate). If the exact time
             is unknown, send `period` instead: a year, a month, a day, or a first and last day (`2027-05-03/2027-05-05`).
             Registration can open only when the exact times are set.
             """
@@ -368,12 +368,12 @@ internal static class ActivityApiRules
 
             - **Member organisations.** A member is an organisation that is not a centre, such as a municipality. Invite members
               with `inviteMembers`. A member can also own an activity in a network that [allows
-              it](/docs/manual/api/organisations#networks), and then sees all participants of that activity.
+              it](/docs/networks#putNetwork), and then sees all participants of that activity.
             - **Unlisted.** An activity with `listed: false` can be found only through its link or QR code.
             - **User-led evaluations.** If a service, such as a clinic, has commissioned the activity to get feedback from its
               own users, list the service in `partners` with the role `commissioner`. A commissioner gets the same API responses
               as the public, never sees who takes part, and cannot be an organiser of that activity. If you publish the results
-              as a report, you can add [recommendations](/docs/manual/api/updates#recommendations) for the service.
+              as a report, you can add [recommendations](/docs/updates#putRecommendations) for the service.
             """
         );
 
@@ -381,7 +381,7 @@ internal static class ActivityApiRules
         new(
             [ActivityOperations.ProposeActivity],
             """
-            `location` says where an activity or a [weekly offering](/docs/manual/api/offerings) takes place. With
+            `location` says where an activity or a [weekly offering](/docs/manual/api/activities#weekly-offerings) takes place. With
             `{ "kind": "house", "centre": "kbt" }`, it takes place on that centre's premises, which the API calls its house. An
             activity then has the centre's address, and `place` names the room. For any other venue, send
             `{ "kind": "elsewhere" }`, and put the address and the town in `place`. An activity with the format `digital` is
@@ -437,7 +437,7 @@ internal static class ActivityApiRules
             [ActivityOperations.Register],
             """
             **Notifications.** If a [mail server](/docs/manual/operate/mail) is configured, participants who have no API key get
-            an e-mail about their seat and about [each change](/docs/manual/api/activities#who-is-told). The subject line does
+            an e-mail about their seat and about [each change](/docs/activities#reshapeActivity). The subject line does
             not say what or where the activity is, because other people may see the participant's inbox.
             """
         );
@@ -490,8 +490,8 @@ internal static class ActivityApiRules
             [ActivityOperations.ConfirmActivity],
             """
             When you confirm an activity, the server publishes an announcement, which is an [update](/docs/manual/api/updates)
-            that appears in the news feeds of all organisers. The server revises the announcement when the activity changes
-            ([why](/docs/manual/design/feeds#announcements-of-activities)). To confirm without an announcement, send
+            that appears in the news feeds of all organisers. The server revises the announcement when the activity changes.
+            To confirm without an announcement, send
             `{ "announce": false }` with `POST /v1/activities/{id}/confirm`.
 
             Withdrawing the announcement does not cancel the activity.
@@ -528,7 +528,7 @@ internal static class ActivityApiRules
 
             When a partner creates a registration, however, the server e-mails the participant's own link to the address given.
             A partner that enters its own address can therefore read all of the participant's details, until an organiser
-            corrects the address. The design page explains [why there are two links](/docs/manual/design/access#private-links).
+            corrects the address. The design page explains [why there are two links](/docs/manual/design/privacy#private-links).
 
             When an organiser imports a list of participants, somebody on the list may already have signed up on the public
             site. The import can then add details, such as an e-mail address, to that sign-up. The page that the sign-up's

@@ -18,7 +18,7 @@ internal static class AgendaApiRules
             | `schedule-lost` | `ring-first` | a restore has lost a change of an activity's time or place, and staff have not entered both again |
             | `host-declined` | `ring-first` | the centre in whose house it is has said no. A closed day there still cancels an offering |
             | `called-off` | `ring-first` | staff have cancelled a date of an offering, but not the activity that handles the sign-up for that date |
-            | `centre-closed` | `cancelled` | an offering at the centre falls on a day that the centre has closed with an [exception](/docs/manual/api/hours#weekly-times) |
+            | `centre-closed` | `cancelled` | an offering at the centre falls on a day that the centre has closed with an [exception](/docs/centres#putHours) |
             | `centre-closed` | `ring-first` | an exception closes the centre on that day, and the occurrence is either an offering that is held elsewhere or online, or an activity at the centre. A single occurrence that lasts several days keeps this state until the last closed day among them has passed |
             | `shorter-hours` | `ring-first` | the centre has shorter hours that day, and they cut into an occurrence there that starts within the usual hours |
             | `unchecked` | `ring-first` | for 180 days, nobody has confirmed that the offering still takes place. Its dates then appear only on its own page and in its own calendar |

@@ -23,7 +23,7 @@ internal static class EvaluationApiRules
             """
             To protect anonymity, a question's results are hidden if it has fewer than `hiddenBelow` answers. All results
             are hidden if fewer people than that answered the evaluation. With a
-            [`commissioner`](/docs/manual/api/activities#plan), `hiddenBelow` is at least 5. Nobody sees results while the
+            [`commissioner`](/docs/activities#proposeActivity), `hiddenBelow` is at least 5. Nobody sees results while the
             evaluation is open, because comparing them before and after a person answers would reveal that answer.
             """
         );

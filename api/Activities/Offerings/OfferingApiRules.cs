@@ -27,7 +27,7 @@ internal static class OfferingApiRules
 
             Suppose that you moved one Tuesday to 19:00, and then move the whole offering to Wednesdays. That Tuesday no
             longer takes place. Nor does a date that you added, if it falls outside the offering's new period (`from` to
-            `until`). In both cases, the date's [exception](/docs/manual/api/hours#exceptions) is kept with
+            `until`). In both cases, the date's [exception](/docs/centres#putHours) is kept with
             `onClosedDays: false`, and applies again if the schedule later includes its day.
             """
         );
@@ -74,7 +74,7 @@ internal static class OfferingApiRules
         new(
             [OfferingOperations.CreateOffering],
             """
-            [`location`](/docs/manual/api/activities#place-and-access) says whether the offering takes place on a centre's
+            [`location`](/docs/activities#proposeActivity) says whether the offering takes place on a centre's
             premises, which the API calls its house. Even if it does, send the centre's street address in `address`, because the
             API does not fill it in. Without `address`, the offering's page tells visitors to ask for the address. If the centre
             later moves, the server updates the offering's `town` and `address`.

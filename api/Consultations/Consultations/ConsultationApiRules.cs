@@ -19,7 +19,7 @@ internal static class ConsultationApiRules
             """
             In a `412`, `difference` compares the texts passage by passage: `yours` is the text that you sent, `theirs` is
             the current text, and `before` is the version on which both are based. If you then overwrite the current text
-            instead of merging it, add `"replaces": true`: a [task](/docs/manual/api/organisations#tasks) then tells the
+            instead of merging it, add `"replaces": true`: a [task](/docs/manual/reference/types#tasks) then tells the
             other organisation that its text was replaced.
             """
         );
@@ -213,7 +213,7 @@ internal static class ConsultationApiRules
 
             A party leaves with `DELETE …/response/centres/{id}`.
 
-            A [task](/docs/manual/api/organisations#tasks) informs the parties when the lead has sent or abandoned the response.
+            A [task](/docs/manual/reference/types#tasks) informs the parties when the lead has sent or abandoned the response.
             Staff dismiss this task at the desk; otherwise it remains for at least 60 days.
             """
         );
@@ -309,7 +309,7 @@ internal static class ConsultationApiRules
             - `activity.named`: sent to [partners and hosts](/docs/manual/api/activities#partners-and-hosts). The host, whose
               premises the activity uses, also gets `activity.reshaped`, unless the activity is unlisted.
             - `source.failing` `source.silent` `source.stopped` `source.merge_proposed` `source.item_held`: sent to the centre
-              that imports news from the [source](/docs/manual/api/sources).
+              that imports news from the [source](/docs/manual/api/mirror#add-a-source).
             - `webhook.disabled`: sent to the webhook's organisation.
             """
         );

@@ -33,7 +33,7 @@ internal static class FeedApiRules
             is next archived, which happens after every 100 changes. A filtered feed looks at the last 1,000 updates that
             changed, and lists as deleted up to 100 of them that no longer match the filter. RSS omits withdrawn entries,
             because feed readers and websites would show a notice of the withdrawal as the newest story. An imported update
-            that was [merged as a duplicate](/docs/manual/api/sources#duplicates) points to the update that replaces it
+            that was [merged as a duplicate](/docs/sources#listMergeProposals) points to the update that replaces it
             (`merged_into` in JSON).
             """
         );
@@ -42,7 +42,7 @@ internal static class FeedApiRules
         new(
             [FeedOperations.PinEntry, FeedOperations.PinEntryOf, FeedOperations.PinEntryOfMembers],
             """
-            `until` takes the same forms as [`publishAt`](/docs/manual/api/updates#schedule). A pin also ends when the entry
+            `until` takes the same forms as [`publishAt`](/docs/updates#scheduleUpdate). A pin also ends when the entry
             leaves the feed.
 
             A centre's editors can pin entries in its feed. Editors of the centres that coordinate a network can pin in the

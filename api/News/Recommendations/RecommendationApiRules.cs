@@ -37,7 +37,7 @@ internal static class RecommendationApiRules
         new(
             [RecommendationOperations.PutRecommendations],
             """
-            A report is an update that has the field [`material`](/docs/manual/api/files#materials). It can have up to 50
+            A report is an update that has the field [`material`](/docs/updates#draftUpdate). It can have up to 50
             recommendations, each of which proposes an action to a health or welfare service, such as a clinic. Everybody who
             can read the report can read them. They disappear when the report is withdrawn or erased.
 
@@ -46,7 +46,7 @@ internal static class RecommendationApiRules
             3. At a later follow-up, the report's owner or the service records what has been done about the recommendation, with
             `POST …/recommendations/{number}/seen`.
 
-            [Tasks](/docs/manual/api/organisations#tasks) remind the organisations to answer and to follow up.
+            [Tasks](/docs/manual/reference/types#tasks) remind the organisations to answer and to follow up.
             """
         );
 }

@@ -100,7 +100,7 @@ internal static class SourceApiRules
             [SourceOperations.GetSourceHealth],
             """
             `GET /v1/sources/{id}/health` returns the source's `state`, `flaws` (what was wrong with the feed) and `dropped`
-            (items that were not imported). The centre gets a [notice](/docs/manual/api/organisations#notices) when a source
+            (items that were not imported). The centre gets a [notice](/docs/consultations#listNotices) when a source
             keeps failing, or has had no new posts for a long time.
             """
         );
@@ -144,7 +144,7 @@ internal static class SourceApiRules
               mirror's request returns the result `ignored`.
             - **Staff have already written the same news on this server.** Their update is never overwritten or deleted, and a
               mirror's request returns `ignored`. The incoming post counts as the same news if it is a
-              [duplicate](/docs/manual/api/sources#duplicates) of their update, or if both have the same `originalUrl` and are
+              [duplicate](/docs/sources#listMergeProposals) of their update, or if both have the same `originalUrl` and are
               dated within 14 days of each other.
             - **Staff have withdrawn or erased the post.** A mirror or WordPress import cannot create a new post with the same
               original URL, even under another id. A source imports a post with that URL only if its date differs from that of

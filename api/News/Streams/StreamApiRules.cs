@@ -22,7 +22,12 @@ internal static class StreamApiRules
 
     public static ApiRule Resuming =>
         new(
-            [StreamOperations.StreamChanges, StreamOperations.StreamJointFeed, StreamOperations.StreamAllFeed, StreamOperations.StreamFeedOf],
+            [
+                StreamOperations.StreamChanges,
+                StreamOperations.StreamJointFeed,
+                StreamOperations.StreamAllFeed,
+                StreamOperations.StreamFeedOf,
+            ],
             """
             - **Resume.** By default, a stream sends only events that happen after you connect. To continue without gaps or
               duplicates, send the id of the last event that you received in `Last-Event-ID` or `?lastEventId=`. A feed's stream

@@ -195,12 +195,12 @@ internal static class UpdateApiRules
             - `consents.write`. Reads: updates that the centre is invited to co-publish. Changes: the centre's answer to the
               invitation.
             - `sources.write`. Reads: updates that were imported from the centre's sources (feeds of other websites). Changes:
-              [sources](/docs/manual/api/sources).
+              [sources](/docs/manual/api/mirror#add-a-source).
             - any other. Reads: what the public sees. Changes: nothing.
 
             These limits on reading apply to lists, feeds, search, the change log and event streams, too. The reference of
             `POST /v1/activities/{id}/confirm` says which permission a key needs to publish or change the [announcement of an
-            activity](/docs/manual/api/activities#news-about-the-activity).
+            activity](/docs/activities#confirmActivity).
             """
         );
 
@@ -213,7 +213,7 @@ internal static class UpdateApiRules
             lists only centres.
 
             A member can own an update if the update belongs to a network that [allows
-            it](/docs/manual/api/organisations#networks). The update's field `ownerKind` is then `member`. Such an update
+            it](/docs/networks#putNetwork). The update's field `ownerKind` is then `member`. Such an update
             appears in the feed `all` and in the feeds of its topics only if a centre co-publishes it.
             """
         );

@@ -76,8 +76,8 @@ internal static class CentreApiRules
             [CentreOperations.PatchCentre],
             """
             `PATCH` changes individual fields of a centre, including those nested in `contact` and `board`; an empty string
-            clears a text field. The site does not show `board`: a centre describes its board on a [page of its
-            own](/docs/manual/api/organisations#pages-of-the-site).
+            clears a text field. The site does not show `board`: a centre describes its board on a page of its
+            own.
             """
         );
 }

@@ -29,7 +29,7 @@ internal static class NetworkApiRules
 
             An organisation gets the role that its entry names, even if it applied for another one. The whole list is
             refused if it has an unknown or repeated organisation, or a `since` in the future. Unless you are an operator,
-            it is also refused if it has `since`, or if the network's [last day](/docs/manual/api/organisations#networks)
+            it is also refused if it has `since`, or if the network's [last day](/docs/networks#putNetwork)
             has passed. Otherwise each entry has its own `result`, and a refused entry has an error `code`.
             """
         );

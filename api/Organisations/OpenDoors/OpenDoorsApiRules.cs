@@ -73,7 +73,7 @@ internal static class OpenDoorsApiRules
             `checked` is the day on which staff last confirmed that the hours are right. `POST …/hours/check` sets it to today.
 
             `stepFree` says whether the entrance is step-free: `yes`, `no` or `not-stated`. The centre's [weekly
-            offerings](/docs/manual/api/offerings) do not inherit this value, because a group may meet upstairs. Each offering
+            offerings](/docs/manual/api/activities#weekly-offerings) do not inherit this value, because a group may meet upstairs. Each offering
             describes its accessibility in its own field `facilities`.
 
             A centre has one `telephone` and one `address`. They appear both in its opening hours and in the field `contact` of

@@ -10,7 +10,7 @@ internal static class ChangeApiRules
             """
             `deleted` is true when the resource is gone, as for `update.withdrawn`, `update.merged`, `page.removed`,
             `picture.removed`, `file.removed`, `offering.ended`, and the last `activity.changed` of an activity that is [no
-            longer listed](/docs/manual/api/activities#plan). For `update.redacted`, `deleted` means only that one revision
+            longer listed](/docs/activities#proposeActivity). For `update.redacted`, `deleted` means only that one revision
             was erased: read the update again instead of deleting it.
 
             Each item has the `url` of its resource. `related` has other paths whose content can appear, change or disappear
@@ -18,7 +18,7 @@ internal static class ChangeApiRules
 
             | `resource` | `url` | `related` |
             |---|---|---|
-            | `centre` | `/v1/centres/{id}` | its [opening hours](/docs/manual/api/hours), `…/hours`. `hours.changed` has the centre's `url`, because the centre's `contact.openingHours` can be computed from the hours |
+            | `centre` | `/v1/centres/{id}` | its [opening hours](/docs/centres#putHours), `…/hours`. `hours.changed` has the centre's `url`, because the centre's `contact.openingHours` can be computed from the hours |
             | `update` | `/v1/updates/{id}` | `…/recommendations`, which are published and removed together with the update |
             | `consultation` | `/v1/consultations/{id}` | `…/submission` |
             | `activity` | `/v1/activities/{id}` | all four paths of the next two rows |

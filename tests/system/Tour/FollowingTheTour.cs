@@ -38,6 +38,7 @@ public class FollowingTheTour
             .GetFiles(Path.Combine(Repository.Root, "docs"), "*.md", SearchOption.AllDirectories)
             .Where(it => Lines.In(it).Count > 0)
             .Order(StringComparer.Ordinal)
+            .Prepend("tests/system/Tour/single-requests.md")
             .ToArray();
 
         Assert.True(pages.Length >= 6);

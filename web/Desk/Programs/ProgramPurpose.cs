@@ -24,7 +24,7 @@ internal sealed record ProgramPurpose(
         "tilbud",
         words => words.ToKeepOfferings,
         words => words.RightsToOfferings,
-        "offerings",
+        "activities#weekly-offerings",
         "offerings.write"
     );
 
@@ -88,7 +88,7 @@ internal sealed record ProgramPurpose(
             "endringer",
             words => words.ToHearOfChanges,
             words => words.RightsToWebhooks,
-            "webhooks",
+            "changes#webhooks",
             "webhooks.read",
             "webhooks.write"
         ),

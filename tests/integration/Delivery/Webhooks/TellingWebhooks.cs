@@ -140,7 +140,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         );
 
         Assert.Equal(1, told.SignedWith(WebhookRequests.ExampleSecret));
-        var guide = File.ReadAllText(Path.Combine(Repository.Root, "docs", "api", "webhooks.md"));
+        var guide = File.ReadAllText(Path.Combine(Repository.Root, "docs", "api", "changes.md"));
         Assert.All(
             [
                 WebhookRequests.ExampleSecret,

@@ -97,7 +97,9 @@ public partial class TellingTheOrganisers
         var types = ATell().Matches(source).Select(it => it.Groups[1].Value).Distinct().ToArray();
         Assert.Equal(7, types.Length);
         Assert.Equal(types.Order(), rows.Select(it => it.Tells.Split(':')[0]).Where(it => it != "").Distinct().Order());
-        var described = File.ReadAllText(Path.Combine(Repository.Root, "docs", "api", "organisations.md"));
+        var described = File.ReadAllText(
+            Path.Combine(Repository.Root, "api", "Consultations", "Consultations", "ConsultationApiRules.cs")
+        );
         Assert.All(types, it => Assert.Contains($"`{it}`", described, StringComparison.Ordinal));
     }
 

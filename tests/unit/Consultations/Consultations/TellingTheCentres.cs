@@ -228,7 +228,9 @@ public partial class TellingTheCentres
                 .Distinct()
                 .Order()
         );
-        var described = File.ReadAllText(Path.Combine(Repository.Root, "docs", "api", "organisations.md"));
+        var described = File.ReadAllText(
+            Path.Combine(Repository.Root, "api", "Consultations", "Consultations", "ConsultationApiRules.cs")
+        );
         Assert.All(types, it => Assert.Contains($"`{it}`", described, StringComparison.Ordinal));
     }
 
