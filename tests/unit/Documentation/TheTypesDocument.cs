@@ -20,7 +20,7 @@ public partial class TheTypesDocument
 
             ## Changes
 
-            The [change log](../api/changes.md#change-log) and [webhooks](../api/webhooks.md) report these types.
+            The [change log](../api/changes.md#change-log) and [webhooks](../api/changes.md#webhooks) report these types.
 
             | resource | `url` | types |
             |---|---|---|
@@ -28,7 +28,7 @@ public partial class TheTypesDocument
 
             ## Tasks
 
-            These [tasks](../api/organisations.md#tasks) can wait for a centre's staff. The reference of `GET /v1/centres/{"{id}"}/waiting` says in which further cases a program cannot clear one.
+            These tasks can wait for a centre's staff. The reference of `GET /v1/centres/{"{id}"}/waiting` says in which further cases a program cannot clear one.
 
             | type | to do |
             |---|---|
