@@ -45,7 +45,7 @@ public class LendingAHouse(RunningGateway gateway)
                         isDeclined,
                         agenda.Json.ToString().Contains("host-declined", StringComparison.Ordinal)
                     );
-                    Assert.Equal(isDeclined, staff.Text.Contains("Si om det blir noe", StringComparison.Ordinal));
+                    Assert.Equal(isDeclined, staff.Text.Contains("om det blir noe av", StringComparison.Ordinal));
                     Assert.Equal(
                         !isDeclined,
                         Encoding.UTF8.GetString(calendar.Body).Contains("CONFIRMED", StringComparison.Ordinal)
