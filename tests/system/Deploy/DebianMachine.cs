@@ -116,7 +116,7 @@ public sealed class DebianMachine : IAsyncLifetime
 
     /// <summary>Fills a folder as unpacking the archive does.</summary>
     public Task Unpack(string program = "/mnt/program", string folder = "/opt/network-backend") =>
-        Do($"mkdir {folder} && ln -s {program}/* /mnt/deploy/systemd/* /mnt/deploy/proxy/* {folder}/");
+        Do($"mkdir {folder} && ln -sf {program}/* /mnt/deploy/systemd/* /mnt/deploy/proxy/* {folder}/");
 
     public Task WaitUntilReady() =>
         Do(
