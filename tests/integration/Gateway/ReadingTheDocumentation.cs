@@ -127,6 +127,16 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
         Assert.Equal("minimum length 1, maximum length 64, up to 10 items", topics.QuerySelector("small")!.TextContent);
     }
 
+    [Fact]
+    public async Task an_operation_lists_its_own_errors_that_share_a_status()
+    {
+        var pages = await Pages();
+        var links = pages["/docs/consultations"].QuerySelectorAll("#submitResponse a");
+
+        Assert.Contains(links, it => it.TextContent == "response.file_fixed");
+        Assert.Contains(links, it => it.TextContent == "response.findings_open");
+    }
+
     [Theory]
     [InlineData("Keys never expire, so use new ones", "/docs/common#Idempotency-Key")]
     [InlineData("auth.acts_for_nobody", "/docs/common#errors-of-all-requests")]
