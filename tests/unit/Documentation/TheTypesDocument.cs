@@ -16,7 +16,7 @@ public partial class TheTypesDocument
         var page = $"""
             # Types and metrics
 
-            The test `TheTypesDocument` generates this page from the declarations in the code. `/problems` on your server lists the error codes.
+            This page is for developers and operators who look up a type or a metric. `/problems` on your server lists the error codes. The test `TheTypesDocument` generates the page from the code.
 
             ## Changes
 
