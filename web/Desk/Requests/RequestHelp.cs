@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Web.Desk.Help;
+using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Requests;
@@ -24,9 +25,13 @@ internal static class RequestHelp
                     "Ver sikker på at det er rett person. Fleire kan heite det same.",
                     "Make sure that it is the right person. Several people can have the same name."],
                 words[
-                    $"**{words.EraseAll}** sletter det for godt. Saker og referater må dere rette selv.",
-                    $"**{words.EraseAll}** slettar det for godt. Saker og referat må de rette sjølve.",
-                    $"**{words.EraseAll}** erases it for good. You need to correct updates and minutes yourselves."]),
+                    $"Søk også etter navnet under **{words.News}** og **{words.JointTexts}**, og på nettstedet. Gi personen det du finner.",
+                    $"Søk òg etter namnet under **{words.News}** og **{words.JointTexts}**, og på nettstaden. Gi personen det du finn.",
+                    $"Also search for the name under **{words.News}** and **{words.JointTexts}**, and on the site. Give them what you find."],
+                words[
+                    $"**{words.EraseAll}** sletter påmeldinger og tilgang for godt. Tekster og referater må dere rette selv. Slett også tidligere versjoner.",
+                    $"**{words.EraseAll}** slettar påmeldingar og tilgang for godt. Tekstar og referat må de rette sjølve. Slett òg tidlegare versjonar.",
+                    $"**{words.EraseAll}** erases sign-ups and access for good. Correct texts and minutes yourselves, and erase their earlier versions."]),
         ];
     }
 }

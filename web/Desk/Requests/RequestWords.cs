@@ -1,5 +1,6 @@
 using System.Globalization;
 using NetworkBackend.Activities;
+using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Requests;
@@ -12,9 +13,12 @@ internal static class RequestWords
         public string InTheMenu => words["Innsyn og sletting", "Innsyn og sletting", "Access and erasure"];
         public string WhatDoYouHave => words["Hva har dere om meg?", "Kva har de om meg?", "What do you hold about me?"];
         public string RequestsLead => words[
-            "Når noen spør om det, finner du personen her. Du ser alt som er lagret, og kan slette det.",
-            "Når nokon spør om det, finn du personen her. Du ser alt som er lagra, og kan slette det.",
-            "When someone asks this, find them here. You see everything that is stored, and can erase it."];
+            "Når noen spør om det, finner du personen her. Du ser påmeldinger og tilgang, og kan slette dem. "
+                + $"Navn i tekster finner du ikke her. Søk også under «{words.News}» og «{words.JointTexts}», og på nettstedet.",
+            "Når nokon spør om det, finn du personen her. Du ser påmeldingar og tilgang, og kan slette dei. "
+                + $"Namn i tekstar finn du ikkje her. Søk òg under «{words.News}» og «{words.JointTexts}», og på nettstaden.",
+            "When someone asks this, find them here. You see their sign-ups and access, and can erase them. "
+                + $"You do not find names in texts here. Also search under ‘{words.News}’ and ‘{words.JointTexts}’, and on the site."];
         public string SearchHere => words[
             "Navn, e-postadresse eller telefonnummer",
             "Namn, e-postadresse eller telefonnummer",
@@ -50,10 +54,12 @@ internal static class RequestWords
             "Har eller har hatt tilgang", "Har eller har hatt tilgang", "Has or has had access"];
         public string ShowEverything => words["Vis alt", "Vis alt", "Show everything"];
         public string EverythingIsHere => words[
-            "Dette er alt du kan se om personen. Skriv ut siden, eller lagre den som PDF, og gi den til den som spør. Vær sikker på at det er rett person.",
-            "Dette er alt du kan sjå om personen. Skriv ut sida, eller lagre ho som PDF, og gi ho til den som spør. Ver sikker på at det er rett person.",
-            "This is all that you can see about this person. Print the page or save it as a PDF, and give it to them. "
-            + "Make sure that it is the right person."];
+            "Dette er alt du kan se om personen, bortsett fra tekster som nevner personen. "
+                + "Skriv ut siden, eller lagre den som PDF, og gi den til den som spør. Vær sikker på at det er rett person.",
+            "Dette er alt du kan sjå om personen, bortsett frå tekstar som nemner personen. "
+                + "Skriv ut sida, eller lagre ho som PDF, og gi ho til den som spør. Ver sikker på at det er rett person.",
+            "This is all that you can see about this person, apart from texts that mention them. "
+                + "Print the page or save it as a PDF, and give it to them. Make sure that it is the right person."];
         public string Note => words["Merknad", "Merknad", "Note"];
         public string OwnNumber => words[
             "Nummer i senterets egen liste",
@@ -73,10 +79,12 @@ internal static class RequestWords
             "The log shows what the person has done here, with a number instead of their name. Once they are erased, nobody knows whose number it was."];
         public string EraseAll => words["Slett alt", "Slett alt", "Erase everything"];
         public string ErasingPersonMeans => words[
-            "Navn, kontaktopplysninger og merknader blir borte for godt. Personen mister plassen på det som ikke har vært ennå. Antall deltakere blir stående, uten navn.",
-            "Namn, kontaktopplysningar og merknader blir borte for godt. Personen mistar plassen på det som ikkje har vore enno. Talet på deltakarar blir ståande, utan namn.",
+            "Navn, kontaktopplysninger og merknader blir borte for godt. Personen mister plassen på det som ikke har vært ennå. "
+                + "Antall deltakere blir stående, uten navn. Tekster som nevner personen, må dere rette selv.",
+            "Namn, kontaktopplysningar og merknader blir borte for godt. Personen mistar plassen på det som ikkje har vore enno. "
+                + "Talet på deltakarar blir ståande, utan namn. Tekstar som nemner personen, må de rette sjølve.",
             "The name, contact details and notes are erased for good. The person loses their seat at anything still to "
-            + "come. Numbers of participants stay, without names."];
+            + "come. Numbers of participants stay, without names. You need to correct texts that mention the person yourselves."];
         public string ErasingEndsAccess => words[
             "Personen kan ikke logge inn lenger.",
             "Personen kan ikkje logge inn lenger.",
