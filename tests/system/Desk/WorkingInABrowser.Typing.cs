@@ -174,6 +174,23 @@ public partial class WorkingInABrowser
         );
     }
 
+    [BrowserFact]
+    public async Task a_form_is_sent_to_a_reachable_server_although_the_browser_says_offline()
+    {
+        await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
+        await context.AddInitScriptAsync("Object.defineProperty(navigator, 'onLine', { value: false })");
+        var page = await context.NewPageAsync();
+        await site.SignIn(page, await Visitor.Link(site, "sagatun", "editor"));
+        await page.GotoAsync($"{site.Address}/desk/sagatun/svar/ny");
+        var button = page.Locator("form[data-keep] button:not([type=button])").First;
+
+        // The empty form is refused, so nothing is stored.
+        await page.RunAndWaitForRequestAsync(
+            () => button.EvaluateAsync("(button) => { button.form.noValidate = true; button.click(); }"),
+            request => request is { IsNavigationRequest: true, Method: "POST" }
+        );
+    }
+
     /// <summary>Version 0.3 kept text in the browser only.</summary>
     [BrowserFact, Trait("Size", "long")]
     public async Task takes_over_what_an_earlier_version_stored()

@@ -125,6 +125,8 @@ function keepTyped(form) {
   let isTyped = false;
   let isCutOff = false;
   let isHeld = false;
+  // A browser without a network says that it is offline, although it can reach a server on its own machine.
+  let isServerReached = false;
 
   /** @returns {[string, Waiting]} */
   const store = () => {
@@ -159,15 +161,17 @@ function keepTyped(form) {
     store: () => isTyped && store(),
     send: () => isTyped && send(),
     renew: () => (number.value = newNumber()),
-    isCutOff: () => isCutOff || !navigator.onLine,
+    isCutOff: () => !isServerReached && (isCutOff || !navigator.onLine),
     hold: () => {
       isHeld = true;
       send();
     },
     submit: (button) => {
       isCutOff = false;
+      isServerReached = true;
       if (button) button.click();
       else form.submit();
+      isServerReached = false;
     },
   });
 }
@@ -183,7 +187,7 @@ document.addEventListener('submit', async (event) => {
   if (typed?.isCutOff()) {
     // The browser's error page would replace the text and a chosen picture.
     event.preventDefault();
-    if (navigator.onLine && (await fetch(location.href, { method: 'HEAD' }).catch(() => null))) typed.submit(event.submitter);
+    if (await fetch(location.href, { method: 'HEAD' }).catch(() => null)) typed.submit(event.submitter);
     else typed.hold();
     return;
   }
