@@ -4,6 +4,7 @@ set -euo pipefail
 data=/var/lib/network-backend
 backups=/var/lib/network-backend-backups
 settings=/etc/network-backend/environment
+manual=/opt/network-backend/docs/operate
 
 usage() {
   cat <<TEXT
@@ -47,8 +48,9 @@ local_address() {
 request() { curl --disable --silent --insecure --noproxy '*' --max-time 30 "$(local_address)$1" "${@:2}"; }
 
 wait_until_ready() {
+  local deadline=$((SECONDS + 120))
   until request /health/ready --fail --output /dev/null; do
-    if [ "$SECONDS" -gt 120 ] || ! systemctl is-active --quiet network-backend; then
+    if [ "$SECONDS" -gt "$deadline" ] || ! systemctl is-active --quiet network-backend; then
       fail "The server does not answer at $(local_address). For the reason, run: journalctl -u network-backend"
     fi
     sleep 0.5
@@ -65,10 +67,11 @@ print_sign_in_link() {
     read -rs -p "The operator's key: " key || true
     [ ! -t 0 ] || echo >&2
   fi
-  [ -n "$key" ] || fail "A link needs the operator's key. If it is lost, see /opt/network-backend/docs/operate/security.md"
+  [ -n "$key" ] || fail "A link needs the operator's key. If it is lost, see $manual/security.md"
 
   # Standard input keeps the key out of the process list.
   if ! response=$(request /v1/keys --fail-with-body --header @- --json "$body" <<<"Authorization: Bearer $key"); then
+    [ ! -e "$data/operator.key" ] || echo "The key is from $data/operator.key. To enter another one, move that file away." >&2
     fail "The server made no link with this key: $response"
   fi
   address=$(setting NETWORK_PUBLIC_ADDRESS "$(local_address)")
@@ -110,7 +113,7 @@ restore() {
   backup=$(checked_backup "${1:-}")
   # With an option such as --help, the server would report success and restore nothing.
   [[ $# = 1 || "${*:2}" = --replace-journal-key ]] || fail "A restore takes one backup, and no option but --replace-journal-key."
-  [ -d "$data" ] || fail "$data is missing. See /opt/network-backend/docs/operate/backup.md#restore-on-another-machine"
+  [ -d "$data" ] || fail "$data is missing. See $manual/backup.md#restore-on-another-machine"
   exec 9>/run/network-backend-restore.lock
   flock --nonblock 9 || fail "Another restore is running."
   for unit in "${units[@]}"; do
@@ -126,10 +129,16 @@ restore() {
     move_data "$aside" "$data"
     rmdir "$aside"
     for unit in "${running[@]}"; do systemctl start "$unit"; done
-    fail "The restore failed, and the data is back in place."
+    echo "The restore failed, and the data is back in place." >&2
+    fail "A backup of another machine needs its journal.key, keys.secret and newest erased.log: $manual/backup.md#restore-on-another-machine"
   fi
   systemctl start "${units[@]}"
-  echo "The server is starting. Delete $aside within 30 days, because erasures do not reach it."
+  echo "The backup is restored. Delete $aside within 30 days, because erasures do not reach it."
+
+  # Only the server's start notices a wrong keys.secret.
+  trap - INT HUP PIPE
+  wait_until_ready
+  echo "The server is running."
 }
 
 if [ "${1:---help}" = --help ]; then usage; exit 0; fi

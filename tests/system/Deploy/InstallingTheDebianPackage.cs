@@ -150,6 +150,10 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
         await Fail($"echo wrong | {PackageManual.SignInLink}", "made no link");
         var link = await machine.Do($"{PackageManual.SignInLink} </root/operator.key");
         Assert.Contains("?kode=rbs_", link, StringComparison.Ordinal);
+
+        await machine.Do($"echo stale >{Data}/operator.key");
+        await Fail(PackageManual.SignInLink, "move that file away");
+        await machine.Do($"rm {Data}/operator.key");
     }
 
     private async Task FailAnUpgrade()
@@ -187,7 +191,8 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
         Assert.Equal(running, await machine.Do(ServerProcess));
 
         await machine.Do($"cp -a {backup} {Backups}/damaged && truncate -s 4096 {Backups}/damaged/network.db");
-        await Fail($"{PackageManual.Restore}/damaged", "back in place");
+        var failure = await Fail($"{PackageManual.Restore}/damaged", "back in place");
+        Assert.Contains("newest erased.log", failure, StringComparison.Ordinal);
         await AssertNews("Fjelltur", "Kveldsmat", "Morgenkaffe");
     }
 
@@ -232,7 +237,15 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
             """
         );
         await Fail($"systemctl is-active {Units}", "inactive");
+        await RestoreWithWrongSecret();
         await machine.Do(PackageManual.Restore);
+    }
+
+    private async Task RestoreWithWrongSecret()
+    {
+        await machine.Do($"cp {Data}/journal.key {Data}/keys.secret");
+        await Fail(PackageManual.Restore, "The server does not answer");
+        await machine.Do($"cp /root/network-backend/keys.secret {Data}/");
     }
 
     private async Task AddCentre()
