@@ -20,6 +20,7 @@ public class AskingWhatIsStored(RunningGateway gateway)
         await SignUp(centre, $"{first} {last}", "quokka@example.org", null);
         using var leader = await Visitor.For(gateway, centre, "leader");
         await leader.Follow("Innsyn og sletting");
+        leader.Shows("Navn i tekster finner du ikke her");
 
         await leader.Press("Søk", ("sok", $"{last.ToUpperInvariant()} {first[..5]}"));
         leader.Shows("2 påmeldinger");
