@@ -13,7 +13,9 @@ public sealed class DebianMachine : IAsyncLifetime
     private const string Packages =
         "systemd,systemd-sysv,dbus,libicu76,tzdata,ca-certificates,openssl,curl,postgresql,nginx-light,caddy";
     private static readonly TimeSpan patience = TimeSpan.FromMinutes(5);
-    private static readonly string root = Path.Combine(Repository.Root, "artifacts", $"debian-{Release}");
+
+    // Outside the repository, because the formatter follows its links into /proc, and never ends.
+    private static readonly string root = Path.Combine("/var/cache/network-backend-tests", $"debian-{Release}");
 
     // The host's variables, such as TMPDIR, name folders that the container lacks.
     private static readonly string[] cleanShell = ["env", "-i", "PATH=/usr/sbin:/usr/bin", "HOME=/root", "bash", "-ec"];
