@@ -14,7 +14,12 @@ namespace NetworkBackend.Silo.Hosting;
 /// <summary>
 /// Records what a restore has erased again in the event log: roles end, seats become free, and texts count as redacted. The names and texts are already gone.
 /// </summary>
-internal sealed partial class RepeatedErasures(IGrainFactory grains, IDatabase database, ILogger<RepeatedErasures> log)
+internal sealed partial class RepeatedErasures(
+    IGrainFactory grains,
+    IDatabase database,
+    ErasedBytes erasedBytes,
+    ILogger<RepeatedErasures> log
+)
 {
     private const int Page = 100;
     private const string Reason = "Slettet på nytt etter at en sikkerhetskopi ble tatt i bruk.";
@@ -43,6 +48,9 @@ internal sealed partial class RepeatedErasures(IGrainFactory grains, IDatabase d
                 Recorded(replaced.Length, texts.Key);
                 await Done(replaced);
             }
+
+            // These events delete the texts' search terms, after the purge at the start has run.
+            erasedBytes.RequestPurge();
         }
     }
 

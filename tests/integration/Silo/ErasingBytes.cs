@@ -5,8 +5,11 @@ using Microsoft.Data.Sqlite;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Persons;
+using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Tests.Requests;
 using NetworkBackend.Tests.Storage;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo;
 
@@ -122,6 +125,36 @@ public sealed class ErasingBytes
 
         await Gone(() => !InFiles(database, Name));
         Assert.False(InFiles(database, Name));
+    }
+
+    [Fact]
+    public async Task a_restore_leaves_no_search_term_of_an_erased_text_in_the_files()
+    {
+        const string SearchTerm = "tordenskjold";
+        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
+        UpdateId id = new("upd-redacted1");
+        var editor = TestCaller.Editor(kbt);
+        await using (var silo = await SiloHost.Start(database))
+        {
+            UpdateContent content = new([new("nb", "Vafler", $"Det var {Name}.")], [], [], []);
+            await silo.Grains.Update(id).Draft(new(editor, "draft", ""), new(kbt, content, []), default);
+            await silo.Grains.Update(id).Publish(new(editor, "publish", ""), default);
+        }
+
+        var restore = await ErasedStory.Copy(database);
+        await using (var silo = await SiloHost.Start(database))
+        {
+            await silo.Grains.Update(id).Redact(new(editor, "redact", ""), new(1, [], "navn"), default);
+            await silo.Get<ErasureLog>().Write(default);
+        }
+
+        await restore();
+        Assert.True(InFiles(database, SearchTerm));
+
+        await using var restored = await ErasedStory.StartRestored(database);
+
+        await Gone(() => !InFiles(database, SearchTerm));
+        Assert.False(InFiles(database, SearchTerm));
     }
 
     /// <summary>As after a crash between the two: the start itself takes it away.</summary>
