@@ -23,7 +23,8 @@ internal static class LostSignUps
             return null;
         }
 
-        var page = await renderer.Desk<LostSignUpPage>(request.At);
+        // A bookmark can still carry the message that confirmed the sign-up.
+        var page = await renderer.Desk<LostSignUpPage>(request.At with { Done = null });
         return page with { Status = 404, CountsAsGuess = true };
     }
 }

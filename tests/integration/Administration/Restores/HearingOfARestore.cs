@@ -81,8 +81,9 @@ public class HearingOfARestore
         editor.ShowsNo("Tapt:");
         editor.Shows("Vaffeltreff: pris");
 
-        await reader.Open($"/pamelding/{tomorrow.Split('/')[^1]}/{new string('a', 40)}");
+        await reader.Open($"/pamelding/{tomorrow.Split('/')[^1]}/{new string('a', 40)}?gjort=pameldt");
         reader.Shows("meld deg på en gang til");
+        reader.ShowsNo("Vi har fått påmeldingen din");
 
         // One centre has answered, and the other one lets the week pass.
         server.Clock.Jump(TimeSpan.FromDays(1));
