@@ -106,7 +106,7 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
     )
     {
         var journal = await copy.Take(part, cancellation);
-        FailurePoint.Reach("backup-copied");
+        FailurePoint.TriggerIfSelected("backup-copied");
 
         // After the database: older anchors would not cover all of its events.
         AnchorFile anchors = new(Path.Combine(options.DataFolder, DataFiles.Anchors));

@@ -131,7 +131,7 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
 
         var name = Guid.NewGuid().ToString("N");
         arrival.Settle(name);
-        FailurePoint.Reach("restore-settled");
+        FailurePoint.TriggerIfSelected("restore-settled");
         await Hold(database, manifest, arrival, say, cancellation);
         await database.Run("ANALYZE");
         await database.Write(async session =>

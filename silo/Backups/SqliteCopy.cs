@@ -82,7 +82,7 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
             await Name(scratch, name);
             Durable.Flush(file);
             arrival.Settle(name);
-            FailurePoint.Reach("restore-settled");
+            FailurePoint.TriggerIfSelected("restore-settled");
             Durable.Move(file, Path.Combine(options.DataFolder, DataFiles.Sqlite));
         }
         finally

@@ -51,7 +51,7 @@ internal sealed partial class ForgottenTexts(
                     $"DELETE FROM file WHERE stored < {now - kept} AND NOT EXISTS (SELECT 1 FROM file_use u WHERE u.file = file.id)"
                 ) with
                 {
-                    Erases = true,
+                    IsErasure = true,
                 },
                 Statement.Of(
                     $"DELETE FROM file_part WHERE upload < {uploads} AND NOT EXISTS (SELECT 1 FROM file f WHERE f.upload = file_part.upload)"

@@ -61,7 +61,7 @@ internal sealed class Move(StorageOptions options, Secrets secrets, Action<strin
         await Schema(database);
         var tables = await MovedTables.Of(source, database, cancellation);
         await Copy(source, target, tables, cancellation);
-        FailurePoint.Reach("move-copied");
+        FailurePoint.TriggerIfSelected("move-copied");
 
         await new MoveComparison(source, database).Run(tables, say, cancellation);
         if (!await JournalVerification.Run(options with { JournalKey = journalKey }, say, cancellation))
@@ -73,7 +73,7 @@ internal sealed class Move(StorageOptions options, Secrets secrets, Action<strin
 
         there.Settle();
         await MoveSource.MarkWhole(source);
-        FailurePoint.Reach("move-settled");
+        FailurePoint.TriggerIfSelected("move-settled");
         await target.End();
     }
 
@@ -153,7 +153,7 @@ internal sealed class Move(StorageOptions options, Secrets secrets, Action<strin
             {
                 done += rows.Length;
                 await target.Add(table, rows, done);
-                FailurePoint.Reach("move-chunk");
+                FailurePoint.TriggerIfSelected("move-chunk");
                 progress(done, all);
                 after = table.KeyOf(rows[^1]);
             }

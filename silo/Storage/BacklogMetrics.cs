@@ -26,7 +26,7 @@ internal sealed class BacklogMetrics(
         using var timer = new PeriodicTimer(between, clock);
         do
         {
-            if (signals.NeedsBacklog)
+            if (signals.HasBacklogListener)
             {
                 await Report(stoppingToken);
                 await TellOfBackups(stoppingToken);
@@ -39,14 +39,14 @@ internal sealed class BacklogMetrics(
         try
         {
             var (untold, oldest) = await DatabaseProbe.Outbox(database, cancellation);
-            signals.ReportOutbox(untold, Since(oldest));
+            signals.ReportOutboxBacklog(untold, Since(oldest));
             var next = anchors.Last() + 1;
             var unanchored = await database.Read(
                 Statement.Of($"SELECT at FROM journal WHERE position = {next}"),
                 row => row.TimeOrNull("at"),
                 cancellation
             );
-            signals.ReportUnanchored(Since(unanchored.FirstOrDefault()));
+            signals.ReportOldestUnanchoredEvent(Since(unanchored.FirstOrDefault()));
             var unheard = await database.Read(
                 Statement.Of(
                     $"SELECT at FROM change WHERE seq > (SELECT seq FROM webhook_fanout WHERE name = {DeliveryFanout.Changes}) ORDER BY seq LIMIT 1"

@@ -34,16 +34,16 @@ internal sealed class EarlierJointFeed(CommitQueue queue, IReadModel readModel, 
     private static AppendRequest Request(EntryLeft change, DateTimeOffset at) =>
         new(
             Stream: FeedEntries.Stream(FeedId.Joint),
-            Expected: AppendRequest.AnyVersion,
+            ExpectedVersion: AppendRequest.AnyVersion,
             Events: [],
             Texts: [],
-            Personal: [],
-            Message: null,
-            Command: null,
+            ExtraStatements: [],
+            OutboxJson: null,
+            CommandToRemember: null,
             By: Caller.System,
             At: at
         )
         {
-            Shared = [FeedChanges.Shared(FeedId.Joint, change, Caller.System, at)],
+            SharedEvents = [FeedChanges.Shared(FeedId.Joint, change, Caller.System, at)],
         };
 }

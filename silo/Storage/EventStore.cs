@@ -19,7 +19,7 @@ internal sealed class EventStore(
 
     /// <summary>The columns for <see cref="ToEvent"/>.</summary>
     internal static readonly string Columns =
-        $"position, version, type, payload, {EventTexts.Of("journal")} AS texts, person, organisation, role, command, at";
+        $"position, version, type, payload, {EventTexts.StoredTextsSql("journal")} AS texts, person, organisation, role, command, at";
 
     private static readonly string page =
         $"SELECT {Columns} FROM journal WHERE stream = @p0 AND version > @p1 ORDER BY version LIMIT @p2";
@@ -34,8 +34,8 @@ internal sealed class EventStore(
     public async Task<AppendResult> Append(AppendRequest request, CancellationToken cancellation)
     {
         if (
-            (request.Expected < 0 && (request.Expected != AppendRequest.AnyVersion || !request.Events.IsEmpty))
-            || (request.Message is not null && request.Events.IsEmpty)
+            (request.ExpectedVersion < 0 && (request.ExpectedVersion != AppendRequest.AnyVersion || !request.Events.IsEmpty))
+            || (request.OutboxJson is not null && request.Events.IsEmpty)
         )
         {
             throw new ArgumentException(
@@ -47,7 +47,7 @@ internal sealed class EventStore(
         try
         {
             var result = await queue.Add(new AppendItem(request), cancellation);
-            if (result is AppendResult.Repeated)
+            if (result is AppendResult.DuplicateCommand)
             {
                 await Confirm(cancellation);
             }
@@ -62,11 +62,11 @@ internal sealed class EventStore(
         finally
         {
             // Also if the outcome is unknown.
-            if (request.Personal.Any(it => it.Erases))
+            if (request.ExtraStatements.Any(it => it.IsErasure))
             {
                 erased.RequestPurge();
             }
-            else if (request.Personal.Any(it => it.LogsRemoval))
+            else if (request.ExtraStatements.Any(it => it.LogsRemoval))
             {
                 log.RequestWrite();
             }
@@ -142,14 +142,14 @@ internal sealed class EventStore(
             row.Long("position"),
             row.Long("version"),
             row.Text("type"),
-            EventTexts.Whole(row.Text("payload"), row.TextOrNull("texts")),
+            EventTexts.WithTexts(row.Text("payload"), row.TextOrNull("texts")),
             row.TextOrNull("person"),
             row.TextOrNull("organisation"),
             row.Text("role"),
             row.Time("at")
         )
         {
-            Command = row.TextOrNull("command"),
+            CommandId = row.TextOrNull("command"),
         };
 
     private static StoredText ToText(IRow row) =>

@@ -70,7 +70,7 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
         }
 
         await session.Execute($"DELETE FROM installation WHERE name = {Due}");
-        FailurePoint.Reach("rebuild-indexed");
+        FailurePoint.TriggerIfSelected("rebuild-indexed");
         await session.Commit();
         progress?.Replayed(head, head);
         return head;
@@ -86,7 +86,7 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
         var lastPositions = await session.Query($"SELECT max(position) AS position FROM journal GROUP BY stream", row =>
             row.Long("position")
         );
-        OpenStreams streams = new(replays.ToDictionary(it => it.Name, StringComparer.Ordinal), [.. lastPositions]);
+        OpenStreams streams = new(replays.ToDictionary(it => it.GrainTypeName, StringComparer.Ordinal), [.. lastPositions]);
         for (long after = 0; after < head; after += Page)
         {
             cancellation.ThrowIfCancellationRequested();
@@ -98,7 +98,7 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
             // PostgreSQL keeps each version of a feed's counter until the commit, and reads them all at each write.
             var rows = Increments.Summed([.. found.SelectMany(it => streams.Rows(it.Stream, it.Event))]);
             await Write(session, [.. rows.Select(it => it.Statement)]);
-            FailurePoint.Reach("rebuild-replayed");
+            FailurePoint.TriggerIfSelected("rebuild-replayed");
         }
     }
 
@@ -110,7 +110,7 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
         var affected = await session.Execute(rows);
         for (var i = 0; i < affected.Length; i++)
         {
-            if (affected[i] == 0 && rows[i].Rule is { } rule)
+            if (affected[i] == 0 && rows[i].ConstraintName is { } rule)
             {
                 throw new InvalidDataException($"the event log violates the rule {rule}");
             }
@@ -131,7 +131,7 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
 
             if (!open.Remove(stream, out var replay))
             {
-                replay = concept.Start(stream);
+                replay = concept.StartStream(stream);
             }
 
             if (!lastPositions.Contains(recorded.Position))
@@ -139,7 +139,7 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
                 open.Add(stream, replay);
             }
 
-            return replay.Next(recorded).Select(row => BatchStatement.Of(work: 0, row, recorded.Position));
+            return replay.RowsForNextEvent(recorded).Select(row => BatchStatement.Of(work: 0, row, recorded.Position));
         }
     }
 }

@@ -80,7 +80,7 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
     /// </summary>
     public Statement AmongQuery(Clause match, ThingKind kind, IReadOnlyCollection<string> ids)
     {
-        List<object?> values = [kind.Word(), .. ids];
+        List<object?> values = [kind.LowerCaseName(), .. ids];
         var rows = Enumerable.Range(1, ids.Count).Select(it => FormattableString.Invariant($"(@p{it})"));
         var fits = _isSqlite ? InTerms(match, values) : Fits(match, values);
         var sql = $"""

@@ -117,7 +117,7 @@ internal sealed class SearchTermsRebuild(IDatabase database)
         }
 
         var text = WrittenText.Searched(title, body);
-        return (text.Terms, text.Summary);
+        return (text.SearchIndexTerms, text.Summary);
     }
 
     private static async ValueTask<int> OfFiles(ISession session, CancellationToken cancellation)

@@ -79,17 +79,17 @@ internal sealed class UndeliveredFeedNews(CommitQueue queue, IReadModel readMode
         );
         AppendRequest request = new(
             Stream: stream,
-            Expected: AppendRequest.AnyVersion,
+            ExpectedVersion: AppendRequest.AnyVersion,
             Events: [],
             Texts: [],
-            Personal: [removeFromOutbox],
-            Message: null,
-            Command: null,
+            ExtraStatements: [removeFromOutbox],
+            OutboxJson: null,
+            CommandToRemember: null,
             By: Caller.System,
             At: at
         )
         {
-            Shared = shared.ToImmutable(),
+            SharedEvents = shared.ToImmutable(),
         };
         return await queue.Add(new AppendItem(request), cancellation);
     }

@@ -18,9 +18,9 @@ internal sealed class WrittenHere(IReadModel readModel, IEnumerable<IConcept> co
     /// <param name="concept">The grain type.</param>
     public async Task<bool> IsAsImported(string concept, string id, CancellationToken cancellation)
     {
-        var written = concepts.Single(it => it.Name == concept);
+        var written = concepts.Single(it => it.ResourceType == concept);
         var last = await readModel.Query(
-            TextHistory.Events("command", written.StreamOf(id), [.. written.Writing], long.MaxValue, 1),
+            TextHistory.Events("command", written.StreamOf(id), [.. written.EventTypesOfEdits], long.MaxValue, 1),
             row => row.TextOrNull("command"),
             cancellation
         );

@@ -110,7 +110,7 @@ internal static class Appends
                     Request(stream, version) with
                     {
                         Events = [.. events],
-                        Command = null,
+                        CommandToRemember = null,
                     },
                     CancellationToken.None
                 )

@@ -54,7 +54,7 @@ internal static class Fill
                     new(
                         EventJson<FeedEvent>.NameOf(joined),
                         EventJson<FeedEvent>.Write(joined),
-                        feedConcept.Rows(new("topics/hope", joined, feed, next, ++version, Start))
+                        feedConcept.ReadModelRows(new("topics/hope", joined, feed, next, ++version, Start))
                     )
                 );
                 feed = next;
@@ -108,12 +108,12 @@ internal static class Fill
                 new(
                     EventJson<UpdateEvent>.NameOf(drafted),
                     EventJson<UpdateEvent>.Write(drafted),
-                    concept.Rows(new(id.Value, drafted, Update.None, first, 1, at))
+                    concept.ReadModelRows(new(id.Value, drafted, Update.None, first, 1, at))
                 ),
                 new(
                     EventJson<UpdateEvent>.NameOf(published),
                     EventJson<UpdateEvent>.Write(published),
-                    concept.Rows(new(id.Value, published, first, second, 2, at))
+                    concept.ReadModelRows(new(id.Value, published, first, second, 2, at))
                 ),
             ],
             stored,

@@ -86,23 +86,23 @@ internal static class UpgradeData
         UpdatePublished published = new(at);
         var entries = FeedChanges
             .Of(id, Update.None, Update.None.With(drafted).With(published), version: 2, at)
-            .Select(it => FeedChanges.Shared(it.Feed, it.Change, Caller.System, at) with { Rows = _ => [] });
+            .Select(it => FeedChanges.Shared(it.Feed, it.Change, Caller.System, at) with { RowsForVersion = _ => [] });
         return new(
             Stream: $"update/u:{id}",
-            Expected: 0,
+            ExpectedVersion: 0,
             Events: [WithoutRows(drafted), WithoutRows(published)],
             Texts: [],
-            Personal: [],
-            Message: null,
-            Command: null,
+            ExtraStatements: [],
+            OutboxJson: null,
+            CommandToRemember: null,
             By: Caller.System,
             At: at
         )
         {
-            Shared = [.. entries],
+            SharedEvents = [.. entries],
         };
     }
 
     private static NewEvent WithoutRows(UpdateEvent change) =>
-        new(EventJson<UpdateEvent>.NameOf(change), EventJson<UpdateEvent>.Write(change), Rows: []);
+        new(EventJson<UpdateEvent>.NameOf(change), EventJson<UpdateEvent>.Write(change), ReadModelRows: []);
 }

@@ -72,7 +72,7 @@ internal sealed class ActivityEndpoints : IEndpoints
     )
         where TBody : class
     {
-        var id = write.Made<ActivityId>("act");
+        var id = write.DeriveId<ActivityId>("act");
         var outcome = await grains.Activity(id).Propose(write.Command, activity, cancellation);
         return outcome.ToResult(ActivityResponse.From) with
         {

@@ -102,7 +102,7 @@ internal sealed class OfferingEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var id = write.Made<OfferingId>("off");
+        var id = write.DeriveId<OfferingId>("off");
         var body = write.Body;
         if (body is { Audience: Audience.Public, ShownIn: null, Networks.IsEmpty: false })
         {

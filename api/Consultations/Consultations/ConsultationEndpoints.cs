@@ -56,7 +56,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var id = write.Made<ConsultationId>("con");
+        var id = write.DeriveId<ConsultationId>("con");
         var outcome = await grains.Consultation(id).Discover(write.Command, write.Body.ToConsultation(), cancellation);
         return outcome.ToResult(ConsultationResponse.From) with
         {

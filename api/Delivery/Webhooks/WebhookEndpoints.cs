@@ -67,7 +67,7 @@ internal sealed class WebhookEndpoints : IEndpoints
             return problem;
         }
 
-        var id = write.Made<WebhookId>("whk");
+        var id = write.DeriveId<WebhookId>("whk");
         WebhookDraft draft = new(
             write.Body.Organisation ?? write.Command.By.Organisation,
             write.Body.Url,

@@ -48,7 +48,7 @@ internal sealed class Write<TBody> : IBound, IEndpointParameterMetadataProvider
     public bool MustExist { get; }
 
     /// <summary>The id of the resource that this request creates. A repeated request gets the same id.</summary>
-    public TId Made<TId>(string prefix)
+    public TId DeriveId<TId>(string prefix)
         where TId : struct, IId<TId> =>
         TId.TryFrom(CommandIds.Made(prefix, Command.Id), out var id)
             ? id

@@ -49,7 +49,7 @@ internal sealed class SourceEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var source = write.Made<SourceId>("src");
+        var source = write.DeriveId<SourceId>("src");
         var outcome = await grains.Source(source).Register(write.Command, write.Body.ToDraft(id), cancellation);
         return outcome.ToResult(NewsSourceResponse.From) with { Location = $"/v1/sources/{source}" };
     }

@@ -72,7 +72,7 @@ internal sealed class UpdateEndpoints : IEndpoints
             return UpdateRequest.PublishOutOfScope;
         }
 
-        var id = write.Made<UpdateId>("upd");
+        var id = write.DeriveId<UpdateId>("upd");
         return Changed(
             await grains.Update(id).Draft(write.Command, write.Body.ToDraft(), cancellation),
             StatusCodes.Status201Created

@@ -70,7 +70,7 @@ internal sealed class KeyEndpoints : IEndpoints
             return problem;
         }
 
-        var id = write.Made<KeyId>("key");
+        var id = write.DeriveId<KeyId>("key");
         return await Issued(
             id,
             await grains.ApiKey(id).Issue(write.Command, write.Body.ToRequest(), cancellation),
@@ -86,7 +86,7 @@ internal sealed class KeyEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var successor = write.Made<KeyId>("key");
+        var successor = write.DeriveId<KeyId>("key");
         return await Issued(
             successor,
             await grains

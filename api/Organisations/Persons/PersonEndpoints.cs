@@ -138,7 +138,7 @@ internal sealed class PersonEndpoints : IEndpoints
             return PersonRequest.ImpossibleEmail;
         }
 
-        var id = write.Made<PersonId>("per");
+        var id = write.DeriveId<PersonId>("per");
         var outcome = await grains
             .Person(id)
             .Register(write.Command, new(write.Body.Name, write.Body.Email), cancellation);

@@ -22,7 +22,7 @@ internal sealed partial record Activity
     )
     {
         var decision = Change(by, basedOn, change, context, now)
-            .Unless(CheckHouse(context.IsHouseMissing))
+            .UnlessRefused(CheckHouse(context.IsHouseMissing))
             .Then(events => InviteMembers(events, change.InviteMembers, context));
         return context.PictureAlt.AddTo(decision, now);
     }
@@ -43,8 +43,8 @@ internal sealed partial record Activity
         var saved = Save(by, basedOn, change, shape, reasonHash, context, now);
         var withNotices = checks.Apply(this, saved, now).Events;
         var decision = saved
-            .Unless(LacksReason(withNotices, shape.Reason))
-            .Unless(CheckHouse(context.IsHouseMissing))
+            .UnlessRefused(LacksReason(withNotices, shape.Reason))
+            .UnlessRefused(CheckHouse(context.IsHouseMissing))
             .Then(events => InviteMembers(events, change.InviteMembers, context));
         return (context.PictureAlt.AddTo(decision, now), withNotices);
     }
@@ -118,7 +118,7 @@ internal sealed partial record Activity
     }
 
     /// <summary>Merges an edit into the facts. Omitted fields keep their values.</summary>
-    private Outcome<ActivityFacts> FactsAfter(ActivityChange change, Surroundings surroundings, DateTimeOffset now)
+    private Outcome<ActivityFacts> FactsAfter(ActivityChange change, VenueLookup surroundings, DateTimeOffset now)
     {
         var profile = surroundings.Relocated(Facts!.Profile, change.ProfileFrom(Facts.Profile) ?? Facts.Profile);
         var keepsSchedule = change.Time is null && change.Programme is null;

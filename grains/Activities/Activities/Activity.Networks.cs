@@ -74,7 +74,7 @@ internal sealed partial record Activity
             return NetworkRefusals.Removed;
         }
 
-        return decision.Unless(after.IsOfMember ? CheckMember(after, by, open) : CheckCentre(after, by, open));
+        return decision.UnlessRefused(after.IsOfMember ? CheckMember(after, by, open) : CheckCentre(after, by, open));
     }
 
     private Refusal? CheckCentre(Activity after, Caller by, ImmutableArray<NetworkId> open) =>

@@ -15,7 +15,7 @@ internal sealed partial record Activity
     public Decision<ActivityEvent> WithNotices(
         Decision<ActivityEvent> decision,
         Caller by,
-        Surroundings surroundings,
+        VenueLookup surroundings,
         DateTimeOffset now,
         bool isPlaceCorrection = false
     )
@@ -51,7 +51,7 @@ internal sealed partial record Activity
     }
 
     /// <summary>Follows a change to a house or an offering.</summary>
-    public Decision<ActivityEvent> Follow(WatchedChange change, Surroundings current, DateTimeOffset now)
+    public Decision<ActivityEvent> Follow(WatchedChange change, VenueLookup current, DateTimeOffset now)
     {
         if (Phase is ActivityPhase.Unknown or >= ActivityPhase.Held)
         {
@@ -92,7 +92,7 @@ internal sealed partial record Activity
         Caller by,
         DateOnly day,
         bool goesOn,
-        Surroundings surroundings,
+        VenueLookup surroundings,
         DateTimeOffset now
     )
     {
@@ -148,7 +148,7 @@ internal sealed partial record Activity
             _ => new ParticipantContacted(followUp.Id, followUp.Kind),
         };
 
-    private PlacedActivity PlacedIn(Surroundings surroundings) =>
+    private PlacedActivity PlacedIn(VenueLookup surroundings) =>
         surroundings.Placed(ActivityViews.Of(id: default, this, reason: null, Caller.Public));
 
     private ActivityEvent[] MoveTo(OrganisationId house, string? place, DateTimeOffset now)

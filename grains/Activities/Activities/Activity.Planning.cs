@@ -80,9 +80,9 @@ internal sealed partial record Activity
         }
 
         decision = decision
-            .Unless(CheckLimits(facts))
+            .UnlessRefused(CheckLimits(facts))
             .Then(events => With(events).Advance(by, activity.Then, now))
-            .Unless(CheckHouse(context.IsHouseMissing))
+            .UnlessRefused(CheckHouse(context.IsHouseMissing))
             .Then(events => InviteMembers(events, activity.InviteMembers, context));
         return context.PictureAlt.AddTo(decision, now);
     }
@@ -93,7 +93,7 @@ internal sealed partial record Activity
     {
         if (Phase != ActivityPhase.Unknown)
         {
-            return Hidden(by) ?? ActivityRefusals.Exists;
+            return CheckVisible(by) ?? ActivityRefusals.Exists;
         }
 
         if (!by.MayEditFor(activity.Owner))
@@ -140,7 +140,7 @@ internal sealed partial record Activity
         Caller by,
         OrganisationId organisation,
         bool agrees,
-        Surroundings houses,
+        VenueLookup houses,
         DateTimeOffset now
     )
     {
@@ -171,7 +171,7 @@ internal sealed partial record Activity
         bool agrees,
         DateTimeOffset now
     ) =>
-        (Hidden(by) ?? ForEditorsOf(by, organisation)) switch
+        (CheckVisible(by) ?? ForEditorsOf(by, organisation)) switch
         {
             { } refusal => refusal,
             _ when !Mentions.MayAnswer(organisation, Mentioned) => ActivityRefusals.NotInvited,
@@ -306,7 +306,7 @@ internal sealed partial record Activity
 
     /// <summary>An invited centre may answer again, also after it declined and can no longer see the activity.</summary>
     private Refusal? ForAnswering(Caller by, OrganisationId centre) =>
-        (by.MayReadFor(centre) && ConsentOf(centre) is not null ? null : Hidden(by))
+        (by.MayReadFor(centre) && ConsentOf(centre) is not null ? null : CheckVisible(by))
         ?? ForEditorsOf(by, centre)
         ?? (ConsentOf(centre) is null ? ActivityRefusals.NotInvited : null);
 

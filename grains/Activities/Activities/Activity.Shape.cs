@@ -30,7 +30,7 @@ internal sealed partial record Activity
         ShapeChange change,
         string reasonHash,
         DateTimeOffset now,
-        Surroundings? surroundings = null,
+        VenueLookup? surroundings = null,
         bool isHouseMissing = false
     )
     {
@@ -48,13 +48,13 @@ internal sealed partial record Activity
         var hasOtherPlace = profile != Facts.Profile;
         var hasOtherMeeting = change.Meeting is { } meeting && meeting != (Facts.Meeting ?? "");
         var edit = ActivityChange.None with { Profile = profile, Meeting = change.Meeting };
-        var context = ActivityContext.Nothing with { Surroundings = surroundings ?? Surroundings.None };
+        var context = ActivityContext.Nothing with { Surroundings = surroundings ?? VenueLookup.None };
         var edited = hasOtherPlace || hasOtherMeeting ? Change(by, basedOn, edit, context, now) : Decision.AlreadySo;
         var reshaped =
             !hasOtherPlace && IsOnlyReason(change) && reasonHash != ReasonHash
                 ? edited.Then(_ => CorrectReason(reasonHash, now))
                 : edited.Then(events => With(events).ChangeShapeWithReason(by, change, reasonHash, hasOtherPlace, now));
-        return reshaped.Then(_ => ConfirmSchedule(HasTimeAndPlace(change), now)).Unless(CheckHouse(isHouseMissing));
+        return reshaped.Then(_ => ConfirmSchedule(HasTimeAndPlace(change), now)).UnlessRefused(CheckHouse(isHouseMissing));
     }
 
     /// <summary>An edit together with the format, state and schedule: all of it is recorded, or nothing.</summary>
@@ -77,7 +77,7 @@ internal sealed partial record Activity
         if (shape.Location is not null)
         {
             // Staff have said whose house it is, so that is not inferred from the address.
-            context = context with { Surroundings = Surroundings.None };
+            context = context with { Surroundings = VenueLookup.None };
         }
 
         var profile = change.ProfileFrom(Facts!.Profile) ?? Facts.Profile;

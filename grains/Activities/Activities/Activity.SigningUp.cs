@@ -34,7 +34,7 @@ internal sealed partial record Activity
             RegistrationState.Registered,
             SeatCause.Free
         );
-        var refusal = Hidden(by)
+        var refusal = CheckVisible(by)
             ?? CheckWhoRegisters(by, registration)
             ?? CheckNotRegistered(earlier, now)
             ?? CheckSignUpIsOpen(by, now)

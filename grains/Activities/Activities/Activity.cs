@@ -171,12 +171,12 @@ internal sealed partial record Activity
     public bool Concerns(Caller by) => Phase != ActivityPhase.Unknown && Parties.Any(by.MayReadFor);
 
     /// <summary>Why the caller cannot see the activity; null if they can.</summary>
-    public Refusal? Hidden(Caller by) => IsPublic || Concerns(by) ? null : ActivityRefusals.NotFound;
+    public Refusal? CheckVisible(Caller by) => IsPublic || Concerns(by) ? null : ActivityRefusals.NotFound;
 
     /// <summary>Why the caller may not manage the activity; null if they may.</summary>
     public Refusal? ForOrganisers(Caller by)
     {
-        if (Hidden(by) is { } hidden)
+        if (CheckVisible(by) is { } hidden)
         {
             return hidden;
         }

@@ -24,7 +24,7 @@ internal sealed class ActivityAnnouncer(
         AnnounceActivity message
     )
     {
-        var activity = journal.Durable.State;
+        var activity = journal.DurableState.State;
         var text = await TextOf(journal.Stream, activity, await DaysInDoubt(id, activity));
         Announcement wanted = new(activity.Owner, text)
         {
@@ -57,7 +57,7 @@ internal sealed class ActivityAnnouncer(
     /// <summary>Renews only the text. An edit stays, unless changed days mean that people have to ring first.</summary>
     public async Task Reword(ActivityId id, IJournal<Activity, ActivityEvent> journal, bool haveDaysChanged)
     {
-        var activity = journal.Durable.State;
+        var activity = journal.DurableState.State;
         if (!activity.IsAnnounced || !activity.IsListed)
         {
             return;
@@ -76,12 +76,12 @@ internal sealed class ActivityAnnouncer(
     private static async Task<SourceLabels> FormerLabels(IJournal<Activity, ActivityEvent> journal)
     {
         var labels = SourceLabels.None;
-        await foreach (var (_, activity) in journal.History(CancellationToken.None))
+        await foreach (var (_, activity) in journal.ReadHistory(CancellationToken.None))
         {
             labels = labels.Union(AnnounceActivity.LabelsOf(activity));
         }
 
-        return labels.Except(AnnounceActivity.LabelsOf(journal.Durable.State));
+        return labels.Except(AnnounceActivity.LabelsOf(journal.DurableState.State));
     }
 
     private Task Send(ActivityId id, UpdateId update, string occasion, Announcement wanted)

@@ -30,7 +30,7 @@ internal sealed record ActivityContext(
     /// <summary>The picture's new alternative text, if the command has one.</summary>
     public AltTextChange PictureAlt { get; init; } = new();
 
-    public Surroundings Surroundings { get; init; } = Surroundings.None;
+    public VenueLookup Surroundings { get; init; } = VenueLookup.None;
 
     public Refusal? Check()
     {

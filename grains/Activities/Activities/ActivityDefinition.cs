@@ -20,11 +20,11 @@ namespace NetworkBackend.Activities;
 /// <summary>Maps an activity's events to state, read-model rows and messages.</summary>
 internal sealed class ActivityDefinition : IAggregateDefinition<Activity, ActivityEvent>
 {
-    public string Name => "activity";
+    public string GrainTypeName => "activity";
 
-    public char Prefix => 'a';
+    public char KeyPrefix => 'a';
 
-    public Activity Empty => Activity.None;
+    public Activity InitialState => Activity.None;
 
     public ImmutableArray<string> Tables { get; } =
     [
@@ -42,19 +42,19 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         RemovedNetworks.Table,
     ];
 
-    public ImmutableArray<string> Writing { get; } =
+    public ImmutableArray<string> EditEventTypes { get; } =
     ["activity.proposed", "activity.changed", "activity.seats_planned", "activity.reshaped"];
 
     /// <summary>The place and the times stay in the event log: whether a change moves the activity depends on them, also when events are replayed.</summary>
-    public EventTexts Texts { get; } =
-        EventTexts.At([
+    public EventTexts TextLocations { get; } =
+        EventTexts.AtPaths([
             .. NewActivityFields.All.ErasablePaths("facts"),
             .. ShownSessionFields.All.ErasablePaths("facts.programme"),
             .. ShownSessionFields.All.ErasablePaths("programme"),
             "reason",
         ]);
 
-    public int SnapshotForm => 6;
+    public int SnapshotFormatVersion => 6;
 
     public Activity With(Activity state, ActivityEvent change) => state.With(change);
 
@@ -105,7 +105,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             ActivityReported => $"reported the activity {id}",
             ActivityReshaped { To: ActivityShape.Postponed } => $"postponed the activity {id}",
             ActivityReshaped { To: ActivityShape.Cancelled } => $"cancelled the activity {id}",
-            ActivityReshaped reshaped => $"made the activity {id} {reshaped.To.Word()}",
+            ActivityReshaped reshaped => $"made the activity {id} {reshaped.To.LowerCaseName()}",
             ActivityReasonCorrected => $"corrected the reason for the last change of the activity {id}",
             ReshapingSeen seen => $"saw for {seen.Centre} that the format or schedule of the activity {id} has changed",
             SeatsPlanned => $"changed the seats of the activity {id}",
@@ -136,10 +136,10 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         };
 
     /// <summary>If the current description is among the texts, because its correction came after the backup, a placeholder takes its place.</summary>
-    public IEnumerable<ActivityEvent> ErasedAgain(RepeatedErasure<Activity, ActivityEvent> erased)
+    public IEnumerable<ActivityEvent> RepeatedErasureEvents(RepeatedErasure<Activity, ActivityEvent> erased)
     {
-        yield return new ActivityRedacted(erased.Hashes, erased.Reason.Body);
-        if (erased.Now is { Facts: { Profile: { Title: "" } profile } facts } current)
+        yield return new ActivityRedacted(erased.ErasedTextHashes, erased.Reason.Body);
+        if (erased.CurrentState is { Facts: { Profile: { Title: "" } profile } facts } current)
         {
             facts = facts with
             {
@@ -153,7 +153,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
     }
 
     /// <summary>Whoever opens the meeting sees who attends, so only the activity itself gives its link out.</summary>
-    public ActivityEvent Shown(ActivityEvent change) =>
+    public ActivityEvent WithoutSensitiveFields(ActivityEvent change) =>
         change switch
         {
             ActivityProposed proposed => proposed with { Facts = proposed.Facts with { Meeting = null } },
@@ -161,7 +161,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             _ => change,
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Activity, ActivityEvent> happened) =>
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Activity, ActivityEvent> happened) =>
         happened.Change switch
         {
             OrganiserDeclined declined => happened.After.Parties.Append(declined.Centre),
@@ -178,7 +178,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             _ => happened.After.Parties,
         };
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Activity, ActivityEvent> happened) =>
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Activity, ActivityEvent> happened) =>
         [
             .. ActivityRows.Of(happened),
             .. ActivityRows.Notices(happened),
@@ -189,7 +189,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             .. FollowUpRows.Of(happened),
             .. ActivityNotices.Of(happened),
             .. Change(happened),
-            .. PictureUses.Rows(Name, happened.Id, PictureOf(happened.Before), PictureOf(happened.After)),
+            .. PictureUses.Rows(GrainTypeName, happened.Id, PictureOf(happened.Before), PictureOf(happened.After)),
             .. SearchDocument.Rows(
                 $"activity/a:{happened.Id}",
                 happened.Id,
@@ -208,7 +208,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
 
     public bool HasOutbox => true;
 
-    public string? MessageFor(Activity before, Activity after) => ActivityOutbox.MessageFor(before, after);
+    public string? OutboxMessageFor(Activity before, Activity after) => ActivityOutbox.MessageFor(before, after);
 
     private static SearchDocument? SearchDocumentOf(Activity activity)
     {

@@ -10,8 +10,8 @@ internal sealed partial class ActivityGrain
 {
     public async Task<Outcome<NewActivity>> Again(Caller by, ActivityAgain again, CancellationToken cancellation)
     {
-        ForgetIfUnknown();
-        var (plan, refusal) = Journal.Durable.State.Again(by, again);
+        DeactivateSoonIfUnknown();
+        var (plan, refusal) = Journal.DurableState.State.Again(by, again);
         if (plan is null)
         {
             return refusal!;

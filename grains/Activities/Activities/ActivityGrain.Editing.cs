@@ -87,7 +87,7 @@ internal sealed partial class ActivityGrain
             return refusal;
         }
 
-        var stored = Journal.Durable.State.Facts?.Profile;
+        var stored = Journal.DurableState.State.Facts?.Profile;
         if (change.Profile is { } profile)
         {
             profile = profile with
@@ -187,7 +187,7 @@ internal sealed partial class ActivityGrain
         CancellationToken cancellation
     )
     {
-        if (PictureOf(picture) is { } pictureId && pictureId != Journal.Durable.State.Facts?.Profile.Picture)
+        if (PictureOf(picture) is { } pictureId && pictureId != Journal.DurableState.State.Facts?.Profile.Picture)
         {
             var found = await GrainFactory.Picture(pictureId).Get(cancellation);
             if (found.Value is null || !by.MayEditFor(found.Value.Owner))
@@ -196,7 +196,7 @@ internal sealed partial class ActivityGrain
             }
         }
 
-        if (offering is { } offeringId && offeringId != Journal.Durable.State.Facts?.Profile.Offering)
+        if (offering is { } offeringId && offeringId != Journal.DurableState.State.Facts?.Profile.Offering)
         {
             var found = await GrainFactory.Offering(offeringId).Get(by, cancellation);
             return new(IsOfferingMissing: !found.Succeeded);

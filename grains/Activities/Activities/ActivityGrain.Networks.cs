@@ -44,9 +44,9 @@ internal sealed partial class ActivityGrain
 
     public async Task<ImmutableArray<NetworkId>> OpenNetworks(Caller by, CancellationToken cancellation)
     {
-        ForgetIfUnknown();
-        var activity = Journal.Durable.State;
-        if (activity.Hidden(by) is not null)
+        DeactivateSoonIfUnknown();
+        var activity = Journal.DurableState.State;
+        if (activity.CheckVisible(by) is not null)
         {
             return [];
         }
@@ -67,12 +67,12 @@ internal sealed partial class ActivityGrain
     private async Task<List<string>> RemovalReasons(NetworkId? network, CancellationToken cancellation)
     {
         List<string> hashes = [];
-        await foreach (var (recorded, after) in Journal.History(cancellation))
+        await foreach (var (recorded, after) in Journal.ReadHistory(cancellation))
         {
             var isMeant =
                 recorded.Type == "activity.network_removed"
                 && (network is null || after.Removals[^1].Network == network);
-            if (isMeant && EventTexts.HashOf(recorded.Payload) is { } hash)
+            if (isMeant && EventTexts.TextsHashOf(recorded.Payload) is { } hash)
             {
                 hashes.Add(hash);
             }

@@ -16,9 +16,9 @@ internal sealed partial class ActivityGrain
         CancellationToken cancellation
     )
     {
-        ForgetIfUnknown();
+        DeactivateSoonIfUnknown();
         var checks = await ChecksFor(by, [], cancellation) with { IsPlaceCorrection = change.IsPlaceCorrection };
-        var activity = Journal.Durable.State;
+        var activity = Journal.DurableState.State;
         var context = ActivityContext.Nothing with { Surroundings = checks.Surroundings };
         var edit = shape is null
             ? activity.Change(by, basedOn: null, change, context, Clock.Now())
@@ -45,7 +45,7 @@ internal sealed partial class ActivityGrain
         var outcome = await Record(
             command,
             it => it.Follow(change, surroundings, Clock.Now()),
-            AppendExtras.Silent,
+            AppendExtras.SkipIfNoEvents,
             cancellation
         );
         await DispatchSoon(outcome, cancellation);
@@ -55,9 +55,9 @@ internal sealed partial class ActivityGrain
     {
         var surroundings = await CurrentSurroundings(cancellation);
         var view = (await Get(by, cancellation)).Value;
-        var decision = Journal.Durable.State.Follow(change, surroundings, Clock.Now());
+        var decision = Journal.DurableState.State.Follow(change, surroundings, Clock.Now());
         var affected = await AffectedIn(decision.Events, cancellation);
-        var isHidden = view is { IsUnlisted: true } && !Journal.Durable.State.Organisers.Any(by.MayReadFor);
+        var isHidden = view is { IsUnlisted: true } && !Journal.DurableState.State.Organisers.Any(by.MayReadFor);
         return new(isHidden ? null : view, affected);
     }
 
@@ -76,13 +76,13 @@ internal sealed partial class ActivityGrain
         ];
     }
 
-    private async Task<Surroundings> CurrentSurroundings(CancellationToken cancellation) =>
+    private async Task<VenueLookup> CurrentSurroundings(CancellationToken cancellation) =>
         (await agenda.Current(cancellation)).Surroundings;
 
     /// <summary>True if a newly named house does not exist.</summary>
     private async Task<bool> IsHouseMissing(Location? location, CancellationToken cancellation)
     {
-        if (location is not { Kind: LocationKind.House } || location == Journal.Durable.State.Facts?.Profile.Location)
+        if (location is not { Kind: LocationKind.House } || location == Journal.DurableState.State.Facts?.Profile.Location)
         {
             return false;
         }

@@ -212,15 +212,15 @@ internal sealed partial class ActivityGrain
 
     public async Task<Outcome<ActivityStanding>> Standing(Caller by, CancellationToken cancellation)
     {
-        await Journal.Settled(cancellation);
-        ForgetIfUnknown();
-        if (Journal.Durable.State.Hidden(by) is { } hidden)
+        await Journal.WaitUntilSettled(cancellation);
+        DeactivateSoonIfUnknown();
+        if (Journal.DurableState.State.CheckVisible(by) is { } hidden)
         {
             return hidden;
         }
 
         var own = await registrants.MadeBy(Id, by, cancellation);
-        return Journal.Durable.State.StandingOf(by, own, Clock.Now());
+        return Journal.DurableState.State.StandingOf(by, own, Clock.Now());
     }
 
     private async Task<Outcome<RegistrationView>> RecordAttendance(
@@ -233,7 +233,7 @@ internal sealed partial class ActivityGrain
     /// <summary>Also lets the grain of an invented id go, because many of these calls record nothing.</summary>
     private ActivityParticipants Participants()
     {
-        ForgetIfUnknown();
+        DeactivateSoonIfUnknown();
         _participants ??= new(
             new ActivityRecorder(Id, Journal, Record, Clock),
             registrants,

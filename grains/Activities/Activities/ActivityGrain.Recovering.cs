@@ -9,7 +9,7 @@ namespace NetworkBackend.Activities;
 internal sealed partial class ActivityGrain
 {
     public async Task<DateTimeOffset?> RestartedOfferDeadline(RegistrationId id, CancellationToken cancellation) =>
-        (await Current(cancellation))?.State.RestartedOfferDeadline(id, Clock.Now());
+        (await LoadCurrent(cancellation))?.State.RestartedOfferDeadline(id, Clock.Now());
 
     public async Task ExtendOffer(MailedOffer offer, CancellationToken cancellation)
     {
@@ -17,7 +17,7 @@ internal sealed partial class ActivityGrain
         var outcome = await Record(
             command,
             it => it.ExtendOffer(offer, Clock.Now()),
-            AppendExtras.Silent,
+            AppendExtras.SkipIfNoEvents,
             cancellation
         );
         if (!outcome.Succeeded)
@@ -29,8 +29,8 @@ internal sealed partial class ActivityGrain
     protected override async Task HandleDowntime(DateTimeOffset resumed, CancellationToken cancellation)
     {
         var renewed = await registrants.Renewed(Id, cancellation);
-        Command command = new(Caller.System, $"{Id}:renew@{Journal.Durable.Version}", "");
-        var outcome = await Record(command, Decide, AppendExtras.Silent, cancellation);
+        Command command = new(Caller.System, $"{Id}:renew@{Journal.DurableState.Version}", "");
+        var outcome = await Record(command, Decide, AppendExtras.SkipIfNoEvents, cancellation);
         if (!outcome.Succeeded)
         {
             // Another call is renewing them, and they must not expire meanwhile.
@@ -50,13 +50,13 @@ internal sealed partial class ActivityGrain
             // Other changes of a seat send their own notice.
             var asked = changes.Where(it => it.State != RegistrationState.Offered || it.Cause == SeatCause.Reshaped);
             var mail = ParticipantMail.Tell(asked.Select(it => it.Registration), ParticipantMail.Reshaped, Clock.Now());
-            return decision with { Personal = [.. marks, .. mail] };
+            return decision with { ExtraStatements = [.. marks, .. mail] };
         }
     }
 
     private async Task RenewUnsentOffers(DateTimeOffset now, CancellationToken cancellation)
     {
-        var offers = Journal.Durable.State.Seats.EndedBy(now).Where(it => it.State == RegistrationState.Offered);
+        var offers = Journal.DurableState.State.Seats.EndedBy(now).Where(it => it.State == RegistrationState.Offered);
         if (!offers.Any())
         {
             return;
@@ -69,8 +69,8 @@ internal sealed partial class ActivityGrain
             return;
         }
 
-        Command command = new(Caller.System, $"{Id}:unsent@{Journal.Durable.Version}", "");
-        var outcome = await Record(command, it => it.RenewOffers(unsent, now), AppendExtras.Silent, cancellation);
+        Command command = new(Caller.System, $"{Id}:unsent@{Journal.DurableState.Version}", "");
+        var outcome = await Record(command, it => it.RenewOffers(unsent, now), AppendExtras.SkipIfNoEvents, cancellation);
         if (!outcome.Succeeded)
         {
             throw StorageException.Contended();

@@ -55,7 +55,7 @@ internal sealed partial class ActivityGrain
 
             // Earlier releases erased descriptions and left them in the announcement, so that is always looked at.
             var hasNothingToErase = replaced.IsEmpty && loose.IsEmpty && !await outbox.HasEarlierTexts(Id, before);
-            extras = extras with { Personal = [.. extras.Personal, .. loose.Keys.Select(DeleteUnlessQueued)] };
+            extras = extras with { ExtraStatements = [.. extras.ExtraStatements, .. loose.Keys.Select(DeleteUnlessQueued)] };
             return new(hasNothingToErase ? Decision.AlreadySo : new ActivityRedacted(replaced, reason), extras);
         }
     }
@@ -78,8 +78,8 @@ internal sealed partial class ActivityGrain
             """
         ) with
         {
-            Erases = true,
-            ErasesText = it => it == hash,
+            IsErasure = true,
+            ErasesTextWithHash = it => it == hash,
         };
 
     /// <summary>The hashes of the texts that are no part of a description.</summary>
@@ -89,7 +89,7 @@ internal sealed partial class ActivityGrain
     {
         HashSet<string> reasons = [];
         HashSet<string> messages = [];
-        await foreach (var (recorded, after) in Journal.History(cancellation))
+        await foreach (var (recorded, after) in Journal.ReadHistory(cancellation))
         {
             if (EventJson<ActivityEvent>.Read(recorded.Type, recorded.Payload) is ActivityMessageSent sent)
             {

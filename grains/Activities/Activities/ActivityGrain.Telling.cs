@@ -37,6 +37,6 @@ internal sealed partial class ActivityGrain
 
     private IEnumerable<RegistrationId> ParticipantsIn(params RegistrationState[] states) =>
         Journal
-            .Durable.State.Seats.All.Values.Where(it => it.TakesPart && states.Contains(it.State))
+            .DurableState.State.Seats.All.Values.Where(it => it.TakesPart && states.Contains(it.State))
             .Select(it => it.Id);
 }

@@ -34,7 +34,7 @@ internal sealed partial class ActivityGrain(
 
     private ActivityId Id => new(IdText);
 
-    protected override DateTimeOffset? NextDue => Journal.Durable.State.NextDue;
+    protected override DateTimeOffset? NextDue => Journal.DurableState.State.NextDue;
 
     public async Task<Outcome<ActivityView>> Propose(
         Command command,
@@ -52,7 +52,7 @@ internal sealed partial class ActivityGrain(
         profile = profile with { Picture = PictureOf(profile.Picture), Questions = profile.QuestionsAfter(null) };
         activity = activity with { Profile = profile };
         var (context, checks) = await LoadProposalContext(command.By, activity, cancellation);
-        var outcome = await Organise(
+        var outcome = await RecordOrganiserCommand(
             command,
             checks,
             it => it.Propose(command.By, activity, context, Clock.Now()),
@@ -64,19 +64,19 @@ internal sealed partial class ActivityGrain(
 
     public async Task<Outcome<ActivityView>> Get(Caller by, CancellationToken cancellation)
     {
-        await Journal.Settled(cancellation);
-        ForgetIfUnknown();
-        var activity = Journal.Durable.State;
-        return activity.Hidden(by) is { } hidden
+        await Journal.WaitUntilSettled(cancellation);
+        DeactivateSoonIfUnknown();
+        var activity = Journal.DurableState.State;
+        return activity.CheckVisible(by) is { } hidden
             ? hidden
             : ActivityViews.Of(Id, activity, await Reason(activity, cancellation), by);
     }
 
     public async Task<Outcome<ActivityAccount>> Account(Caller by, CancellationToken cancellation)
     {
-        ForgetIfUnknown();
-        var activity = Journal.Durable.State;
-        if (activity.Hidden(by) is { } hidden)
+        DeactivateSoonIfUnknown();
+        var activity = Journal.DurableState.State;
+        if (activity.CheckVisible(by) is { } hidden)
         {
             return hidden;
         }
@@ -102,23 +102,23 @@ internal sealed partial class ActivityGrain(
         OrganisationId centre,
         long revision,
         CancellationToken cancellation
-    ) => Organise(command, it => it.Acknowledge(command.By, centre, revision), cancellation);
+    ) => RecordOrganiserCommand(command, it => it.Acknowledge(command.By, centre, revision), cancellation);
 
     public Task<Outcome<ActivityView>> AddDate(Command command, ActivityTime time, CancellationToken cancellation) =>
-        Organise(command, it => it.AddDate(command.By, time), cancellation);
+        RecordOrganiserCommand(command, it => it.AddDate(command.By, time), cancellation);
 
     public Task<Outcome<ActivityView>> ChooseDate(
         Command command,
         DateTimeOffset starts,
         CancellationToken cancellation
-    ) => Organise(command, it => it.ChooseDate(command.By, starts, Clock.Now()), cancellation);
+    ) => RecordOrganiserCommand(command, it => it.ChooseDate(command.By, starts, Clock.Now()), cancellation);
 
     public Task<Outcome<ActivityView>> AnswerDates(
         Command command,
         OrganisationId centre,
         ImmutableArray<DateTimeOffset> suiting,
         CancellationToken cancellation
-    ) => Organise(command, it => it.AnswerDates(command.By, centre, suiting), cancellation);
+    ) => RecordOrganiserCommand(command, it => it.AnswerDates(command.By, centre, suiting), cancellation);
 
     public Task<Outcome<ActivityView>> Leave(Command command, OrganisationId centre, CancellationToken cancellation) =>
         Answer(command, centre, agrees: false, cancellation);
@@ -130,7 +130,7 @@ internal sealed partial class ActivityGrain(
         CancellationToken cancellation
     )
     {
-        var outcome = await Organise(
+        var outcome = await RecordOrganiserCommand(
             command,
             it => it.AnswerMention(command.By, organisation, agrees, Clock.Now()),
             cancellation
@@ -139,13 +139,13 @@ internal sealed partial class ActivityGrain(
     }
 
     public Task<Outcome<ActivityView>> Confirm(Command command, long? basedOn, CancellationToken cancellation) =>
-        Organise(command, it => it.Confirm(command.By, basedOn, Clock.Now()), cancellation);
+        RecordOrganiserCommand(command, it => it.Confirm(command.By, basedOn, Clock.Now()), cancellation);
 
     public Task<Outcome<ActivityView>> ConfirmQuietly(Command command, long? basedOn, CancellationToken cancellation) =>
-        Organise(command, it => it.Confirm(command.By, basedOn, Clock.Now(), isQuiet: true), cancellation);
+        RecordOrganiserCommand(command, it => it.Confirm(command.By, basedOn, Clock.Now(), isQuiet: true), cancellation);
 
     public Task<Outcome<ActivityView>> Open(Command command, long? basedOn, CancellationToken cancellation) =>
-        Organise(command, it => it.Open(command.By, basedOn, Clock.Now()), cancellation);
+        RecordOrganiserCommand(command, it => it.Open(command.By, basedOn, Clock.Now()), cancellation);
 
     public async Task<Outcome<ActivityView>> GoOn(
         Command command,
@@ -155,7 +155,7 @@ internal sealed partial class ActivityGrain(
     )
     {
         var checks = await ChecksFor(command.By, [], cancellation);
-        return await Organise(
+        return await RecordOrganiserCommand(
             command,
             checks,
             it => it.GoOn(command.By, day, goesOn, checks.Surroundings, Clock.Now()),
@@ -164,14 +164,14 @@ internal sealed partial class ActivityGrain(
     }
 
     public Task<Outcome<ActivityView>> Hold(Command command, long? basedOn, CancellationToken cancellation) =>
-        Organise(command, it => it.Hold(command.By, basedOn, Clock.Now()), cancellation);
+        RecordOrganiserCommand(command, it => it.Hold(command.By, basedOn, Clock.Now()), cancellation);
 
     public Task<Outcome<ActivityView>> HoldCounted(
         Command command,
         long? basedOn,
         HeadCount counted,
         CancellationToken cancellation
-    ) => Organise(command, it => it.Hold(command.By, basedOn, Clock.Now(), counted), cancellation);
+    ) => RecordOrganiserCommand(command, it => it.Hold(command.By, basedOn, Clock.Now(), counted), cancellation);
 
     public Task<Outcome<ActivityView>> HoldAndAsk(
         Command command,
@@ -179,14 +179,14 @@ internal sealed partial class ActivityGrain(
         HeadCount? counted,
         CancellationToken cancellation
     ) =>
-        Organise(
+        RecordOrganiserCommand(
             command,
             it => it.Hold(command.By, basedOn, Clock.Now(), counted, asksParticipants: true),
             cancellation
         );
 
     public Task<Outcome<ActivityView>> Report(Command command, long? basedOn, CancellationToken cancellation) =>
-        Organise(command, it => it.Report(command.By, basedOn, Clock.Now()), cancellation);
+        RecordOrganiserCommand(command, it => it.Report(command.By, basedOn, Clock.Now()), cancellation);
 
     public async Task<Outcome<ShapeOutcome>> Reshape(
         Command command,
@@ -205,7 +205,7 @@ internal sealed partial class ActivityGrain(
         var reason = WrittenText.Of("", written.Text.Trim());
         var checks = await ChecksFor(command.By, [], cancellation);
         var isHouseMissing = await IsHouseMissing(change.Location, cancellation);
-        var before = Journal.Durable.State;
+        var before = Journal.DurableState.State;
         change = change with { Reason = reason.Body };
         if (isDryRun)
         {
@@ -252,10 +252,10 @@ internal sealed partial class ActivityGrain(
         // The outcome follows from the state alone, so a call that comes too early leaves no trace.
         var now = Clock.Now();
         await RenewUnsentOffers(now, cancellation);
-        Command command = new(Caller.System, $"{Id}:due@{Journal.Durable.Version}", "") { IsExpiry = true };
-        var erased = RegistrantErasure.Of(Journal.Durable.State.Due(now));
+        Command command = new(Caller.System, $"{Id}:due@{Journal.DurableState.Version}", "") { IsExpiry = true };
+        var erased = RegistrantErasure.Of(Journal.DurableState.State.Due(now));
         var messages = erased.IsOfAll ? await DeleteMessages(cancellation) : [];
-        AppendExtras extras = new(Texts: [], [.. erased.Statements(Id), .. messages], RememberNothing: true);
+        AppendExtras extras = new(Texts: [], [.. erased.Statements(Id), .. messages], SkipsEmptyCommand: true);
         await Record(command, Decide, extras, cancellation);
 
         // A change since the check can have moved a deadline. Then the next call handles it.
@@ -276,7 +276,7 @@ internal sealed partial class ActivityGrain(
         }
 
         // First the registrations, then the people: whoever registers meanwhile is in neither list.
-        var (activity, version) = Journal.Durable;
+        var (activity, version) = Journal.DurableState;
         var registered = activity
             .Seats.All.Values.Where(it => it.State != RegistrationState.Cancelled)
             .Select(it => it.Id);
@@ -284,7 +284,7 @@ internal sealed partial class ActivityGrain(
         await Record(
             new(Caller.System, $"{Id}:erased@{version}", ""),
             it => it.Release(erased, Clock.Now()),
-            AppendExtras.Silent,
+            AppendExtras.SkipIfNoEvents,
             cancellation
         );
         await store.Write(Registrants.Released(Journal.Stream, NextDue), Clock.Now(), cancellation);
@@ -295,7 +295,7 @@ internal sealed partial class ActivityGrain(
     public Task<bool> RefreshAnnouncement(CancellationToken cancellation) => outbox.Refresh(Id, Journal, cancellation);
 
     public Task<ImmutableArray<UpdateView>> Announcements(Caller by, CancellationToken cancellation) =>
-        outbox.Announcements(Id, Journal.Durable.State, by, cancellation);
+        outbox.Announcements(Id, Journal.DurableState.State, by, cancellation);
 
     private ShapeOutcome ShapeOutcomeOf(Activity before, Activity after, string reason, Caller by, bool isDryRun)
     {
@@ -329,7 +329,7 @@ internal sealed partial class ActivityGrain(
     )
     {
         var checks = await ChecksFor(command.By, [], cancellation);
-        return await Organise(
+        return await RecordOrganiserCommand(
             command,
             checks,
             it => it.Answer(command.By, organisation, agrees, checks.Surroundings, Clock.Now()),
@@ -338,13 +338,13 @@ internal sealed partial class ActivityGrain(
     }
 
     /// <summary>The path of organisers' commands. Sign-ups have their own, which looks nothing up.</summary>
-    private async Task<Outcome<ActivityView>> Organise(
+    private async Task<Outcome<ActivityView>> RecordOrganiserCommand(
         Command command,
         Func<Activity, Decision<ActivityEvent>> decide,
         CancellationToken cancellation
-    ) => await Organise(command, await ChecksFor(command.By, [], cancellation), decide, cancellation);
+    ) => await RecordOrganiserCommand(command, await ChecksFor(command.By, [], cancellation), decide, cancellation);
 
-    private async Task<Outcome<ActivityView>> Organise(
+    private async Task<Outcome<ActivityView>> RecordOrganiserCommand(
         Command command,
         CommandChecks checks,
         Func<Activity, Decision<ActivityEvent>> decide,
@@ -366,7 +366,7 @@ internal sealed partial class ActivityGrain(
     /// <summary>Reads what the checks need of other grains, also about organisations that a command names.</summary>
     private async Task<CommandChecks> ChecksFor(Caller by, OrganisationId[] named, CancellationToken cancellation)
     {
-        var activity = Journal.Durable.State;
+        var activity = Journal.DurableState.State;
         OrganisationId[] centres = [activity.Owner, .. activity.Others.Select(it => it.Id), .. named];
         var closed = await GrainFactory.ClosedAmong(centres, by, cancellation);
         return new(by, closed, await OpenNetworks(by, cancellation), await CurrentSurroundings(cancellation));

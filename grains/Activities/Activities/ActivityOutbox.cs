@@ -41,7 +41,7 @@ internal sealed partial class ActivityOutbox(
         ActivityId id,
         IJournal<Activity, ActivityEvent> journal,
         CancellationToken cancellation
-    ) => _dispatcher.DispatchSoon(journal, Deliver(id, journal), e => DeliveryFailed(e, id), cancellation);
+    ) => _dispatcher.DispatchAndWaitBriefly(journal, Deliver(id, journal), e => DeliveryFailed(e, id), cancellation);
 
     /// <summary>Delivers all undelivered messages in the database, whichever activation recorded them. Returns true if none is left.</summary>
     public Task<bool> DispatchAll(
@@ -111,7 +111,7 @@ internal sealed partial class ActivityOutbox(
         (version, message) =>
             message switch
             {
-                AskParticipants => OpenEvaluation(id, journal.Durable.State),
+                AskParticipants => OpenEvaluation(id, journal.DurableState.State),
                 DaysChanged => InTurn(() => announcer.Reword(id, journal, haveDaysChanged: true)),
                 _ => InTurn(() =>
                     announcer.Announce(id, journal, version, JournalJson.Read<AnnounceActivity>(message))

@@ -43,10 +43,10 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
         return new(
             Id: new ActivityId(row.Text("id")),
             Revision: (int)row.Long("revision"),
-            State: row.Value<ActivityState>("state"),
+            State: row.ReadEnum<ActivityState>("state"),
             Owner: owner,
             Profile: facts.Profile,
-            Format: row.Value<ActivityFormat>("format"),
+            Format: row.ReadEnum<ActivityFormat>("format"),
             Starts: facts.Times.Starts,
             Ends: facts.Times.Ends,
             Period: facts.Times.Period,
@@ -119,10 +119,10 @@ internal sealed class ActivityListQuery
                 ("centre", filter.Centre?.Value)
             ),
             .. selected,
-            .. Criterion.ForEach(("state", filter.State?.Word()), ("kind", filter.Kind?.Word())),
+            .. Criterion.ForEach(("state", filter.State?.LowerCaseName()), ("kind", filter.Kind?.LowerCaseName())),
             .. filter.States.IsDefaultOrEmpty
                 ? []
-                : new Criterion[] { new("state", [.. filter.States.Select(it => it.Word())]) },
+                : new Criterion[] { new("state", [.. filter.States.Select(it => it.LowerCaseName())]) },
         ];
         Conditions where = new();
         foreach (var (i, label) in labels.DefaultIfEmpty(new("all", "")).Index())
@@ -135,7 +135,7 @@ internal sealed class ActivityListQuery
             };
             where.Add(
                 i == 0
-                    ? $"l.kind = {where.Value(kind)} AND {label.In("l.value", where)}"
+                    ? $"l.kind = {where.AddParameter(kind)} AND {label.In("l.value", where)}"
                     : (label with { Kind = kind }).IsAmong("activity_label m WHERE m.activity = l.activity", where)
             );
         }
@@ -147,17 +147,17 @@ internal sealed class ActivityListQuery
             );
         }
 
-        where.When("l.dated >=", filter.From ?? filter.Selection.From);
-        where.When("l.dated <", filter.To ?? filter.Selection.To);
-        where.When($"(l.dated, l.activity) {isBeyond}", beyond?.Dated, beyond?.Id.Value);
+        where.AddIfGiven("l.dated >=", filter.From ?? filter.Selection.From);
+        where.AddIfGiven("l.dated <", filter.To ?? filter.Selection.To);
+        where.AddIfGiven($"(l.dated, l.activity) {isBeyond}", beyond?.Dated, beyond?.Id.Value);
 
         // An activity can have several values of the first label.
         var distinct = labels is [{ Values.Length: > 1 }, ..] ? "DISTINCT " : "";
-        Statement = where.Of(
+        Statement = where.ToStatement(
             $"""
             SELECT {Columns}
             FROM (SELECT {distinct}l.dated, l.activity FROM activity_label l WHERE {where}
-              ORDER BY l.dated {order}, l.activity {order} LIMIT {where.Value((long)limit)}) p
+              ORDER BY l.dated {order}, l.activity {order} LIMIT {where.AddParameter((long)limit)}) p
             JOIN activity_row a ON a.id = p.activity
             {WithReason}
             ORDER BY p.dated {order}, p.activity {order}

@@ -205,5 +205,5 @@ internal static class ActivityRefusals
     public static Refusal TooFewDays(int there, int days, int needed) => new(
         RefusalKind.Conflict, "certificate.too_few_days", $"The person was there on {there} of {days} days. The certificate needs {needed}.");
 
-    public static Refusal Stale(int revision) => CommonRefusals.Stale(revision);
+    public static Refusal Stale(int revision) => CommonRefusals.StaleVersion(revision);
 }

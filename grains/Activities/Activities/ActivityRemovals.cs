@@ -35,7 +35,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
         var cancellations =
             from seat in change.Events.OfType<SeatsChanged>().SelectMany(it => it.Changes)
             where seat is { State: RegistrationState.Cancelled, Cause: SeatCause.Withdrawal or SeatCause.Removal }
-            select new Removal(RegistrationCancelled, $"{seat.Registration},{seat.Cause.Word()}");
+            select new Removal(RegistrationCancelled, $"{seat.Registration},{seat.Cause.LowerCaseName()}");
         return
         [
             .. Removal.When(Cancelled, before.Halt == ActivityHalt.Cancelled, after.Halt == ActivityHalt.Cancelled),
@@ -79,7 +79,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
                 context.Now
             ),
             Moved => state.LoseSchedule(context.Now),
-            ClosingApplies => state.GoOn(Caller.System, DayOf(removal), goesOn: false, Surroundings.None, context.Now),
+            ClosingApplies => state.GoOn(Caller.System, DayOf(removal), goesOn: false, VenueLookup.None, context.Now),
             Unlisted => Write(facts with { IsUnlisted = true }),
             PartnerRemoved => Write(facts with { Profile = facts.Profile with { Partners = partners } }),
             OrganiserLeft => state.LeaveAgain(new(removal.Subject), context.Now),
@@ -151,7 +151,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
     private static string[] Networks(ActivityFacts facts) =>
         facts.Profile.Network is { } network ? [network.Value] : [];
 
-    private static string NameOf(ActivityPartner partner) => $"{partner.Id},{partner.Role.Word()}";
+    private static string NameOf(ActivityPartner partner) => $"{partner.Id},{partner.Role.LowerCaseName()}";
 
     /// <summary>The other organisers were told the first time.</summary>
     private static Decision<ActivityEvent> Halt(Activity activity, ActivityShape to, DateTimeOffset now)

@@ -86,15 +86,15 @@ internal static class ActivityRows
         if (applied.Change is Registered or SeatsChanged)
         {
             return Statement.Of(
-                $"UPDATE activity_row SET state = {after.State.Word()}, pools = {pools} WHERE id = {applied.Id}"
+                $"UPDATE activity_row SET state = {after.State.LowerCaseName()}, pools = {pools} WHERE id = {applied.Id}"
             );
         }
 
         return Statement.Of(
             $"""
             INSERT INTO activity_row (id, revision, state, owner, facts, format, rules, others, pools, dated, created, changed, sequence, reason_hash, ends, history)
-            VALUES ({applied.Id}, {after.Revision}, {after.State.Word()}, {after.Owner.Value},
-              {JournalJson.Write(after.Facts)}, {after.Format.Word()},
+            VALUES ({applied.Id}, {after.Revision}, {after.State.LowerCaseName()}, {after.Owner.Value},
+              {JournalJson.Write(after.Facts)}, {after.Format.LowerCaseName()},
               {JournalJson.Write(after.Rules)}, {JournalJson.Write(after.Others)}, {pools}, {Dated(after.Times)},
               {after.Created}, {after.Changed}, {after.Sequence}, {after.ReasonHash},
               {ends}, {(after.History is null ? null : JournalJson.Write(after.History))})
@@ -135,8 +135,8 @@ internal static class ActivityRows
         (string Kind, string Value)[] labels =
         [
             ("all", ""),
-            ("kind", activity.Facts!.Profile.Kind.Word()),
-            ("state", activity.State.Word()),
+            ("kind", activity.Facts!.Profile.Kind.LowerCaseName()),
+            ("state", activity.State.LowerCaseName()),
             .. activity.Facts.Profile.Network is { } network ? new[] { ("network", network.Value) } : [],
             .. activity.Facts.Profile.Topics.Select(it => (Criterion.Topic, it)),
             .. (activity.Facts.Profile.Tags ?? []).Select(it => (Criterion.Tag, SuggestedTag.KeyOf(it))),

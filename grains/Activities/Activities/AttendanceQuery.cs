@@ -31,7 +31,7 @@ internal sealed class AttendanceQuery
             where.Add(criterion.In(column: criterion.Kind, where));
         }
 
-        Statement = where.Of(
+        Statement = where.ToStatement(
             $"""
             SELECT e.centre AS centre, c.profile AS profile, e.year AS year, e.kind AS kind, e.activities AS activities, e.joint AS joint, e.counted AS counted,
               e.taken_physical AS taken_physical, e.taken_digital AS taken_digital, e.attended_physical AS attended_physical, e.attended_digital AS attended_digital
@@ -55,7 +55,7 @@ internal sealed class AttendanceQuery
                 ? JournalJson.Read<CentreProfile>(profile).Name
                 : row.Text("centre"),
             (int)row.Long("year"),
-            row.Value<ActivityKind>("kind"),
+            row.ReadEnum<ActivityKind>("kind"),
             row.Long("activities"),
             row.Long("joint"),
             new(row.Long("taken_physical"), row.Long("taken_digital")),

@@ -40,7 +40,7 @@ internal static class AttendanceRows
         return Statement.Of(
             $"""
             INSERT INTO attendance (centre, year, kind, activity, dated, joint, taken_physical, taken_digital, attended_physical, attended_digital)
-            VALUES ({centre.Value}, {year}, {activity.Facts!.Profile.Kind.Word()}, {id}, {dated}, {joint},
+            VALUES ({centre.Value}, {year}, {activity.Facts!.Profile.Kind.LowerCaseName()}, {id}, {dated}, {joint},
               {counts.TakenPhysical}, {counts.TakenDigital}, {counts.AttendedPhysical}, {counts.AttendedDigital})
             """
         );

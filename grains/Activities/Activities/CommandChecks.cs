@@ -17,7 +17,7 @@ internal sealed record CommandChecks(
     Caller By,
     ImmutableArray<OrganisationId> Closed,
     ImmutableArray<NetworkId> OpenNetworks,
-    Surroundings Surroundings
+    VenueLookup Surroundings
 )
 {
     /// <summary>True if staff have said that the place only has a new spelling.</summary>
@@ -99,6 +99,6 @@ internal sealed record CommandChecks(
             it is { TakesPart: true, State: RegistrationState.Attended }
         );
         var thanks = ParticipantMail.Tell(attended.Select(it => it.Id), ParticipantMail.Thanks, now);
-        return decision with { Personal = [.. decision.Personal ?? [], .. thanks] };
+        return decision with { ExtraStatements = [.. decision.ExtraStatements ?? [], .. thanks] };
     }
 }

@@ -25,7 +25,7 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
             ParticipantContacted contacted =>
             [
                 Statement.Of(
-                    $"DELETE FROM follow_up WHERE activity = {happened.Id} AND registration = {contacted.Registration.Value} AND kind = {contacted.Kind.Word()}"
+                    $"DELETE FROM follow_up WHERE activity = {happened.Id} AND registration = {contacted.Registration.Value} AND kind = {contacted.Kind.LowerCaseName()}"
                 ),
             ],
             RegistrantsForgotten => [Statement.Of($"DELETE FROM follow_up WHERE activity = {happened.Id}")],
@@ -35,7 +35,7 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
         Statement Add(RegistrationId id, FollowUpKind kind) =>
             Statement.Of(
                 $"""
-                INSERT INTO follow_up (activity, registration, kind) VALUES ({happened.Id}, {id.Value}, {kind.Word()})
+                INSERT INTO follow_up (activity, registration, kind) VALUES ({happened.Id}, {id.Value}, {kind.LowerCaseName()})
                 ON CONFLICT (activity, registration, kind) DO NOTHING
                 """
             );
@@ -51,9 +51,9 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
             $"""
             SELECT f.registration AS registration, f.kind AS kind FROM follow_up f JOIN registrant r ON r.registration = f.registration
             WHERE f.activity = {activity.Value}
-              AND (f.kind <> {FollowUpKind.Change.Word()} OR r.email IS NULL OR {(hasMail ? 1L : 0L)} = 0)
+              AND (f.kind <> {FollowUpKind.Change.LowerCaseName()} OR r.email IS NULL OR {(hasMail ? 1L : 0L)} = 0)
             """,
-            row => new ParticipantFollowUp(new(row.Text("registration")), row.Value<FollowUpKind>("kind")),
+            row => new ParticipantFollowUp(new(row.Text("registration")), row.ReadEnum<FollowUpKind>("kind")),
             cancellation
         );
 
@@ -75,7 +75,7 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
             $"""
             SELECT a.id AS id FROM activity_label l JOIN activity_row a ON a.id = l.activity
             WHERE l.kind = 'any.party' AND l.value = {organiser.Value}
-              AND (a.ends > {now} OR a.state IN ({ActivityState.Postponed.Word()}, {ActivityState.Cancelled.Word()}))
+              AND (a.ends > {now} OR a.state IN ({ActivityState.Postponed.LowerCaseName()}, {ActivityState.Cancelled.LowerCaseName()}))
               AND EXISTS (SELECT 1 FROM follow_up f WHERE f.activity = a.id)
             """,
             row => new ActivityId(row.Text("id")),

@@ -56,7 +56,7 @@ internal static class ParticipantMail
             .. recipients
                 .Chunk(AtOnce)
                 .Select(some =>
-                    Statements.In(
+                    Statements.WithInList(
                         """
                         INSERT INTO mail (recipient, type, at, attempts, next) SELECT r.registration, @p0, @p1, 0, @p1 FROM registrant r
                         WHERE r.email IS NOT NULL AND NOT EXISTS (SELECT 1 FROM mail m WHERE m.recipient = r.registration AND m.type = @p0) AND r.registration IN

@@ -214,7 +214,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     /// <summary>The registrant; null if unknown or erased.</summary>
     public async Task<Registrant?> Of(RegistrationId registration, CancellationToken cancellation)
     {
-        var query = Statements.In($"SELECT {Columns} FROM registrant WHERE registration IN", [registration.Value]);
+        var query = Statements.WithInList($"SELECT {Columns} FROM registrant WHERE registration IN", [registration.Value]);
         var found = await readModel.Query(query, View, cancellation);
         return found.SingleOrDefault();
     }
@@ -231,7 +231,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         }
 
         var ids = registrations.Select(it => it.Value);
-        var query = Statements.In($"SELECT {Columns} FROM registrant WHERE registration IN", ids);
+        var query = Statements.WithInList($"SELECT {Columns} FROM registrant WHERE registration IN", ids);
         var found = await readModel.Query(query, View, cancellation);
         return found.ToImmutableDictionary(it => it.Registration);
     }
@@ -262,7 +262,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
             return known;
         }
 
-        var query = Statements.In(
+        var query = Statements.WithInList(
             """
             SELECT r.registration AS registration, p.name AS name, p.email AS email FROM registrant r JOIN person p ON p.id = r.person
             WHERE p.name IS NOT NULL AND (r.made_with <> '' OR EXISTS (
@@ -424,7 +424,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
             ActivityRefusals.ComingMeanwhile.Code
         ) with
         {
-            Erases = true,
+            IsErasure = true,
         };
 
     /// <summary>Remembers what an organisation sent again.</summary>
@@ -445,25 +445,25 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     /// <summary>Erases the registrants of several registrations. Digests stay, so that the same list does not register them again.</summary>
     public static ImmutableArray<Statement> Forget(IReadOnlyCollection<RegistrationId> registrations) =>
         [
-            Statements.In(
+            Statements.WithInList(
                 $"INSERT INTO left_registrant (registration, activity, person, name) SELECT registration, activity, person, {SentParticipant.NameIn("sent")} "
                     + "FROM registrant WHERE external IS NOT NULL AND registration IN",
                 registrations.Select(it => it.Value)
             ),
-            Statements.In("DELETE FROM registrant WHERE registration IN", registrations.Select(it => it.Value)) with
+            Statements.WithInList("DELETE FROM registrant WHERE registration IN", registrations.Select(it => it.Value)) with
             {
-                Erases = true,
+                IsErasure = true,
             },
         ];
 
     /// <summary>Erases the notes and answers of several registrants, which are often about their health.</summary>
     public static Statement ForgetNotes(IEnumerable<RegistrationId> registrations) =>
-        Statements.In(
+        Statements.WithInList(
             "UPDATE registrant SET note = NULL, food = NULL, overnight = NULL, transport = NULL WHERE registration IN",
             registrations.Select(it => it.Value)
         ) with
         {
-            Erases = true,
+            IsErasure = true,
         };
 
     /// <summary>Erases all registrants of an activity.</summary>
@@ -471,11 +471,11 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         [
             Statement.Of($"DELETE FROM registrant WHERE activity = {activity.Value}") with
             {
-                Erases = true,
+                IsErasure = true,
             },
             Statement.Of($"DELETE FROM left_registrant WHERE activity = {activity.Value}") with
             {
-                Erases = true,
+                IsErasure = true,
             },
         ];
 
@@ -490,7 +490,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
             ),
             Statement.Of($"DELETE FROM registrant WHERE person = {person.Value}") with
             {
-                Erases = true,
+                IsErasure = true,
             },
         ];
 

@@ -17,7 +17,7 @@ internal sealed class PlacedActivity
     /// <param name="view">The activity.</param>
     /// <param name="houses">The centres.</param>
     /// <param name="offering">The offering that it names, if that is public.</param>
-    public PlacedActivity(ActivityView view, Func<OrganisationId, House?> houses, OfferingView? offering)
+    public PlacedActivity(ActivityView view, Func<OrganisationId, CentreWithHours?> houses, OfferingView? offering)
     {
         View = view;
         Centres =
@@ -55,7 +55,7 @@ internal sealed class PlacedActivity
     public Place? OnMap { get; }
 
     /// <summary>The centre whose closings apply; null if it is elsewhere.</summary>
-    public House? Host { get; }
+    public CentreWithHours? Host { get; }
 
     public OccurrencePlace Place { get; }
 
@@ -92,7 +92,7 @@ internal sealed class PlacedActivity
     }
 
     /// <summary>True if it is in a house, and its own line has that house's address.</summary>
-    public bool HasAddressOf(House? house) =>
+    public bool HasAddressOf(CentreWithHours? house) =>
         house is not null && Place.House == house.Id && Premises.HasAddress(house, Place.Venue);
 
     /// <summary>False if only member organisations stand behind it.</summary>

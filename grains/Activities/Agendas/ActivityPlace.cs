@@ -15,7 +15,7 @@ namespace NetworkBackend.Agendas;
 /// <param name="Shown">What people are told.</param>
 /// <param name="Host">The centre whose closings apply.</param>
 /// <param name="OnMap">The town in which people find it.</param>
-internal sealed record ActivityPlace(OccurrencePlace Shown, House? Host, Place? OnMap)
+internal sealed record ActivityPlace(OccurrencePlace Shown, CentreWithHours? Host, Place? OnMap)
 {
     /// <param name="line">The place as staff wrote it.</param>
     /// <param name="location">Whether that is in a house; null if nobody has said.</param>
@@ -26,7 +26,7 @@ internal sealed record ActivityPlace(OccurrencePlace Shown, House? Host, Place? 
         string? line,
         Location? location,
         ImmutableArray<OrganisationId> organisers,
-        Func<OrganisationId, House?> houses
+        Func<OrganisationId, CentreWithHours?> houses
     )
     {
         OccurrencePlace written = new(Town: null, line, Address: null, IsOnline: format != ActivityFormat.Physical);
@@ -36,13 +36,13 @@ internal sealed record ActivityPlace(OccurrencePlace Shown, House? Host, Place? 
             (ActivityFormat.Digital, _, _) => new(written with { Venue = null }, Host: null, OnMap: null),
             (_, { Centre: { } centre }, _) => InHouse(written, centre, houses(centre)),
             (_, null, null) when owner is not null => InHouse(written, owner.Id, owner),
-            (_, null, not null) => Guessed(Elsewhere(written, owner), owner, organisers.Select(houses).OfType<House>()),
+            (_, null, not null) => Guessed(Elsewhere(written, owner), owner, organisers.Select(houses).OfType<CentreWithHours>()),
             _ => Elsewhere(written, owner),
         };
     }
 
     /// <summary>What is missing or contradictory in a place. The house is that of the location.</summary>
-    public static PlaceDoubt WarningFor(Location location, string? line, House? house)
+    public static PlaceDoubt WarningFor(Location location, string? line, CentreWithHours? house)
     {
         var town = line is null ? null : Premises.Locate(house, town: null, line);
         if (location.Kind == LocationKind.House)
@@ -62,7 +62,7 @@ internal sealed record ActivityPlace(OccurrencePlace Shown, House? Host, Place? 
         return line is not null && Premises.EndsWithName(line) ? PlaceDoubt.UnknownTown : PlaceDoubt.NoTown;
     }
 
-    private static ActivityPlace InHouse(OccurrencePlace written, OrganisationId centre, House? house)
+    private static ActivityPlace InHouse(OccurrencePlace written, OrganisationId centre, CentreWithHours? house)
     {
         var hasAddress = house is not null && Premises.HasAddress(house, written.Venue);
         var shown = written with
@@ -76,7 +76,7 @@ internal sealed record ActivityPlace(OccurrencePlace Shown, House? Host, Place? 
     }
 
     /// <summary>A street without a town is in the owner's town. A place that is not recognised is on no map.</summary>
-    private static ActivityPlace Elsewhere(OccurrencePlace written, House? owner)
+    private static ActivityPlace Elsewhere(OccurrencePlace written, CentreWithHours? owner)
     {
         var named = written.Venue is null ? null : Premises.Locate(owner, null, written.Venue);
         var hasStreet = written.Venue is not null && Premises.HasStreetBesidesRooms(written.Venue);
@@ -86,7 +86,7 @@ internal sealed record ActivityPlace(OccurrencePlace Shown, House? Host, Place? 
     }
 
     /// <summary>A guess may warn of a closed door. Only a matching street address leads people to the house.</summary>
-    private static ActivityPlace Guessed(ActivityPlace place, House? owner, IEnumerable<House> organisers)
+    private static ActivityPlace Guessed(ActivityPlace place, CentreWithHours? owner, IEnumerable<CentreWithHours> organisers)
     {
         var line = place.Shown.Venue!;
         if (!Premises.HasStreet(line))

@@ -18,7 +18,7 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
         WHERE o.members_of = ''
         """;
 
-    public async Task<ImmutableArray<House>> Houses(IReadOnlyCollection<string>? ids, CancellationToken cancellation)
+    public async Task<ImmutableArray<CentreWithHours>> Houses(IReadOnlyCollection<string>? ids, CancellationToken cancellation)
     {
         const string Query = """
             SELECT c.id AS id, c.profile AS profile, h.hours AS hours, t.hash AS hash, t.title AS title, t.body AS body,
@@ -45,7 +45,7 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
             let hours = row.Hours is null
                 ? null
                 : HoursTexts.Whole(JournalJson.Read<CentreHours>(row.Hours), Among(rows.Select(it => it.Text)))
-            select new House(new(row.Id), JournalJson.Read<CentreProfile>(row.Profile), hours)
+            select new CentreWithHours(new(row.Id), JournalJson.Read<CentreProfile>(row.Profile), hours)
             {
                 Changed = row.Changed ?? default,
             },
@@ -155,7 +155,7 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
         }
 
         var found = await readModel.Query(
-            Statements.In(
+            Statements.WithInList(
                 $"SELECT a.id AS id, a.pools AS pools, c.body AS reason FROM activity_row a {ActivityListQuery.WithReason} WHERE a.id IN",
                 ids
             ),
@@ -186,7 +186,7 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
     }
 
     private static Statement Of(string query, string key, IReadOnlyCollection<string>? ids) =>
-        ids is null ? new(query, []) : Statements.In($"{query} AND {key} IN", ids);
+        ids is null ? new(query, []) : Statements.WithInList($"{query} AND {key} IN", ids);
 
     private static StoredText? TextOf(IRow row) =>
         row.TextOrNull("hash") is { } hash ? new(hash, row.Text("title"), "", row.Text("body")) : null;

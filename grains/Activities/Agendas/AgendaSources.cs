@@ -17,7 +17,7 @@ internal sealed class AgendaSources
     /// <param name="activities">The activities that are in lists.</param>
     /// <param name="earlier">Earlier sources, whose entries are used again where nothing has changed.</param>
     public AgendaSources(
-        IEnumerable<House> houses,
+        IEnumerable<CentreWithHours> houses,
         IEnumerable<OfferingView> offerings,
         IEnumerable<ActivityView> activities,
         AgendaSources? earlier = null
@@ -57,7 +57,7 @@ internal sealed class AgendaSources
 
     public HouseDirectory Directory { get; }
 
-    public FrozenDictionary<OrganisationId, House> Houses => Directory.Houses;
+    public FrozenDictionary<OrganisationId, CentreWithHours> Houses => Directory.Houses;
 
     public ImmutableArray<PlacedOffering> Offerings { get; }
 
@@ -72,7 +72,7 @@ internal sealed class AgendaSources
 
     public PlacedOffering Placed(OfferingView offering) => new(offering, Houses.GetValueOrDefault(HouseOf(offering)));
 
-    public Surroundings Surroundings => new(it => Houses.GetValueOrDefault(it), OfferingOf);
+    public VenueLookup Surroundings => new(it => Houses.GetValueOrDefault(it), OfferingOf);
 
     public PlacedActivity Placed(ActivityView activity) => Surroundings.Placed(activity);
 

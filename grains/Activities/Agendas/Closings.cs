@@ -13,7 +13,7 @@ internal sealed record Closing(OccurrenceCause Cause, string? Reason);
 internal static class Closings
 {
     /// <summary>What the centre has said about a day, for something from one time of it to another; null if that changes nothing.</summary>
-    public static Closing? Of(House? house, DateOnly day, DateTimeOffset starts, DateTimeOffset ends)
+    public static Closing? Of(CentreWithHours? house, DateOnly day, DateTimeOffset starts, DateTimeOffset ends)
     {
         if (
             house?.Hours?.Week is not { Exceptions.IsEmpty: false } week
@@ -33,7 +33,7 @@ internal static class Closings
     }
 
     /// <summary>The first closed day of a period; null if there is none.</summary>
-    public static Closing? During(House? house, Period period) =>
+    public static Closing? During(CentreWithHours? house, Period period) =>
         (
             from exception in house?.Hours?.Week.Exceptions ?? []
             where exception.IsClosing && exception.Date <= period.Last && exception.Last >= period.First

@@ -36,7 +36,7 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
     /// <summary>All changes up to this position are passed on; null before this activation has compared everything.</summary>
     private long? _position;
 
-    protected override TimeSpan? Rest => null;
+    protected override TimeSpan? TimerPeriod => null;
 
     public Task LookNow(CancellationToken cancellation)
     {

@@ -130,7 +130,7 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
             yield return Statement.Of(
                 $"""
                 INSERT INTO mention (item, organisation, owner, role, state, changes)
-                VALUES ({item}, {id.Value}, {owner.Value}, {role}, {state.Word()}, {changes})
+                VALUES ({item}, {id.Value}, {owner.Value}, {role}, {state.LowerCaseName()}, {changes})
                 """
             );
         }

@@ -82,7 +82,7 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
 
         if (changesSeen is not null && changesSeen != mention.Changes)
         {
-            return CommonRefusals.Stale(mention.Changes);
+            return CommonRefusals.StaleVersion(mention.Changes);
         }
 
         if (OfferingId.TryFrom(item, out var offering))
@@ -104,8 +104,8 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
         CancellationToken cancellation
     )
     {
-        Conditions where = new(("m.organisation =", organisation.Value), ("m.state =", state?.Word()));
-        var query = where.Of(
+        Conditions where = new(("m.organisation =", organisation.Value), ("m.state =", state?.LowerCaseName()));
+        var query = where.ToStatement(
             $"""
             SELECT m.item AS item, m.owner AS owner, m.role AS role, m.state AS state, a.facts AS facts,
               a.state AS activity_state, a.ends AS ends, m.changes AS changes, a.doubts AS doubts,
@@ -124,7 +124,7 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
             Key: Digest.Of($"mention in {item}", KeyLength),
             Owner: new(row.Text("owner")),
             IsHost: role is Mentions.HostRole or Mentions.FormerHostRole,
-            row.Value<MentionState>("state")
+            row.ReadEnum<MentionState>("state")
         )
         {
             HasLeft = role == Mentions.FormerHostRole,
@@ -147,7 +147,7 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
     private Mention WithTimes(Mention mention, IRow row, ActivityFacts facts, OrganisationId organisation)
     {
         var now = clock.GetUtcNow();
-        var state = row.Value<ActivityState>("activity_state");
+        var state = row.ReadEnum<ActivityState>("activity_state");
         var doubts = Json<ActivityDoubts>(row, "doubts") ?? ActivityDoubts.None;
         var isHalted = state is ActivityState.Cancelled or ActivityState.Postponed;
         var dropped =

@@ -24,7 +24,7 @@ internal sealed class PlacedOffering
 
     /// <param name="view">The offering.</param>
     /// <param name="house">The centre whose house it names, or else its own; null if that has been closed for good.</param>
-    public PlacedOffering(OfferingView view, House? house)
+    public PlacedOffering(OfferingView view, CentreWithHours? house)
     {
         var place = view.Facts.Place;
         var times = view.Facts.Times;
@@ -46,7 +46,7 @@ internal sealed class PlacedOffering
 
     public OfferingView View { get; }
 
-    public House? House { get; }
+    public CentreWithHours? House { get; }
 
     /// <summary>Null if it is online or on the telephone.</summary>
     public Place? OnMap { get; }

@@ -13,7 +13,7 @@ internal static partial class Premises
     private const double SameTown = 15;
 
     /// <summary>Where something of a centre is. Of several places with its name, it is in the one nearest to the centre.</summary>
-    public static Place? Locate(House? house, string? town, string? address)
+    public static Place? Locate(CentreWithHours? house, string? town, string? address)
     {
         if (house?.Place is not { } centre)
         {
@@ -26,7 +26,7 @@ internal static partial class Premises
     }
 
     /// <summary>An offering is at the centre if it has the centre's address, or none and the centre's town.</summary>
-    public static bool Contain(House house, OfferingPlace place, Place? onMap) =>
+    public static bool Contain(CentreWithHours house, OfferingPlace place, Place? onMap) =>
         place switch
         {
             { Address: { } address } => HasAddress(house, address, onMap),
@@ -37,7 +37,7 @@ internal static partial class Premises
     /// <summary>
     /// An activity has one line for its place. It is at a centre if the line has the centre's address, or no address and the centre's town.
     /// </summary>
-    public static bool Contain(House house, string line, Place? onMap) =>
+    public static bool Contain(CentreWithHours house, string line, Place? onMap) =>
         HasStreet(line) ? HasAddress(house, line, onMap) : IsTown(house, line, onMap);
 
     /// <summary>True if a line has a street with a number.</summary>
@@ -50,11 +50,11 @@ internal static partial class Premises
     public static bool EndsWithName(string line) => NameAfterComma().IsMatch(line);
 
     /// <summary>True if an activity's line has the street address of a house.</summary>
-    public static bool HasAddress(House house, string? line) =>
+    public static bool HasAddress(CentreWithHours house, string? line) =>
         line is not null && HasStreet(line) && HasAddress(house, line, Locate(house, null, line));
 
     /// <summary>True if a line names another town or street than that of a house. "Studio 2" is a room.</summary>
-    public static bool LeadsAway(House house, string line)
+    public static bool LeadsAway(CentreWithHours house, string line)
     {
         var onMap = Locate(house, null, line);
         var streets = StreetAndNumber().Matches(line.ToLowerInvariant()).Select(it => it.Groups["street"].Value);
@@ -74,16 +74,16 @@ internal static partial class Premises
         return moved.Length <= ActivityProfileLimits.Place ? moved : oneLine;
     }
 
-    private static bool IsTown(House house, string town, Place? onMap) =>
+    private static bool IsTown(CentreWithHours house, string town, Place? onMap) =>
         (onMap, house.Place) is ({ } here, { } there)
             ? here == there || (IsNamed(house, town) && here.DistanceTo(there) < SameTown)
             : IsNamed(house, town);
 
-    private static bool IsNamed(House house, string town) =>
+    private static bool IsNamed(CentreWithHours house, string town) =>
         town.Trim().Equals(house.Profile.Place?.Trim(), StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Many towns have a Storgata 1. Where the centre's two stored addresses differ, either counts.</summary>
-    public static bool HasAddress(House house, string address, Place? onMap) =>
+    public static bool HasAddress(CentreWithHours house, string address, Place? onMap) =>
         !(onMap is not null && house.Place?.DistanceTo(onMap) > SameTown)
         && new[] { house.Address, house.Profile.Contact?.Address }
             .OfType<string>()

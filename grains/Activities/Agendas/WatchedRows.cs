@@ -57,7 +57,7 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
     {
         const string Query = "SELECT id, version, facts, pending FROM watched WHERE resource = @p0";
         return readModel.Query(
-            ids is null ? new(Query, [resource]) : Statements.In($"{Query} AND id IN", ids, resource),
+            ids is null ? new(Query, [resource]) : Statements.WithInList($"{Query} AND id IN", ids, resource),
             row => new WatchedRow(
                 resource,
                 row.Text("id"),
@@ -97,7 +97,7 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
             FROM {resource}_row o LEFT JOIN watched w ON w.resource = @p0 AND w.id = o.id
             WHERE o.version > COALESCE(w.version, 1)
             """;
-        Statement statement = ids is null ? new(query, [Name]) : Statements.In($"{query} AND o.id IN", ids, Name);
+        Statement statement = ids is null ? new(query, [Name]) : Statements.WithInList($"{query} AND o.id IN", ids, Name);
         return readModel.Query(statement, NameOf, cancellation);
     }
 
@@ -114,7 +114,7 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
             $"""
             SELECT DISTINCT a.id AS id FROM activity_label l JOIN activity_row a ON a.id = l.activity
             WHERE l.kind IN ({kind}, {ActivityRows.HouseLabel}) AND l.value = {value}
-              AND (COALESCE(a.ends, a.dated) > {clock.Now()} OR a.state = {ActivityState.Postponed.Word()})
+              AND (COALESCE(a.ends, a.dated) > {clock.Now()} OR a.state = {ActivityState.Postponed.LowerCaseName()})
             """,
             row => new ActivityId(row.Text("id")),
             cancellation

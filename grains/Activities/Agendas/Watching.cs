@@ -8,13 +8,13 @@ namespace NetworkBackend.Agendas;
 /// <summary>Reduces houses and offerings to what the dates of others depend on, and back. Pure.</summary>
 internal static class Watching
 {
-    public static WatchedFacts FactsOf(House house) =>
+    public static WatchedFacts FactsOf(CentreWithHours house) =>
         new(house.Id, IfDaysDiffer(house.Hours?.Week), house.Profile.Place, house.Profile.Region, house.Address);
 
     public static WatchedFacts? FactsOf(OfferingView offering) =>
         IfDaysDiffer(offering.Facts.Times) is { } times ? new(offering.Owner, times) : null;
 
-    public static House AsHouse(this WatchedFacts facts)
+    public static CentreWithHours AsHouse(this WatchedFacts facts)
     {
         var contact = CentreContact.None with { Address = facts.Address };
         CentreProfile profile = new(

@@ -9,17 +9,17 @@ namespace NetworkBackend.Evaluations;
 /// <summary>Maps an evaluation's events to state and read-model rows.</summary>
 internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, EvaluationEvent>
 {
-    public string Name => "evaluation";
+    public string GrainTypeName => "evaluation";
 
-    public char Prefix => 'a';
+    public char KeyPrefix => 'a';
 
-    public Evaluation Empty => Evaluation.None;
+    public Evaluation InitialState => Evaluation.None;
 
     public ImmutableArray<string> Tables { get; } = ["evaluation_result", "change", Deadlines.Table];
 
-    public EventTexts Texts { get; } = EventTexts.At("reason");
+    public EventTexts TextLocations { get; } = EventTexts.AtPaths("reason");
 
-    public int SnapshotForm => 1;
+    public int SnapshotFormatVersion => 1;
 
     public Evaluation With(Evaluation state, EvaluationEvent change) => state.With(change);
 
@@ -40,7 +40,7 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
         };
 
     /// <summary>Hides individual answers. Only the totals are ever shown.</summary>
-    public EvaluationEvent Shown(EvaluationEvent change) =>
+    public EvaluationEvent WithoutSensitiveFields(EvaluationEvent change) =>
         change switch
         {
             EvaluationAnswered => new EvaluationAnswered([]),
@@ -52,13 +52,13 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
             _ => change,
         };
 
-    public IEnumerable<EvaluationEvent> ErasedAgain(RepeatedErasure<Evaluation, EvaluationEvent> erased) =>
-        [new EvaluationRedacted(erased.Hashes, erased.Reason.Body)];
+    public IEnumerable<EvaluationEvent> RepeatedErasureEvents(RepeatedErasure<Evaluation, EvaluationEvent> erased) =>
+        [new EvaluationRedacted(erased.ErasedTextHashes, erased.Reason.Body)];
 
     /// <summary>Empty, because the caller's organisation always finds its own changes.</summary>
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Evaluation, EvaluationEvent> happened) => [];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Evaluation, EvaluationEvent> happened) => [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Evaluation, EvaluationEvent> happened) =>
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Evaluation, EvaluationEvent> happened) =>
         [
             .. happened.Change is EvaluationClosed closed ? Results(happened, closed.Dated) : [],
             .. Change(happened),

@@ -21,7 +21,7 @@ internal sealed class EvaluationGrain(
 {
     private ActivityId Id => new(IdText);
 
-    protected override DateTimeOffset? NextDue => Journal.Durable.State.NextDue;
+    protected override DateTimeOffset? NextDue => Journal.DurableState.State.NextDue;
 
     public Task<Outcome<EvaluationView>> Plan(
         Command command,
@@ -38,14 +38,14 @@ internal sealed class EvaluationGrain(
 
     public async Task<Outcome<EvaluationView>> Get(Caller by, CancellationToken cancellation)
     {
-        await Journal.Settled(cancellation);
+        await Journal.WaitUntilSettled(cancellation);
         var standing = await LoadStanding(by, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
         }
 
-        var evaluation = Journal.Durable.State;
+        var evaluation = Journal.DurableState.State;
         return evaluation.Version == 0 ? EvaluationRefusals.NotFound : View(evaluation, standing.Value);
     }
 
@@ -120,9 +120,9 @@ internal sealed class EvaluationGrain(
 
     public async Task<Outcome<EvaluationResults>> Results(Caller by, CancellationToken cancellation)
     {
-        await Journal.Settled(cancellation);
+        await Journal.WaitUntilSettled(cancellation);
         var standing = await LoadStanding(by, cancellation);
-        var evaluation = Journal.Durable.State;
+        var evaluation = Journal.DurableState.State;
         if (!standing.Succeeded)
         {
             return standing.Refusal;
@@ -167,14 +167,14 @@ internal sealed class EvaluationGrain(
         CancellationToken cancellation
     )
     {
-        ForgetIfUnknown();
+        DeactivateSoonIfUnknown();
         if (UsualEvaluation.HasEnoughParticipants(activity))
         {
             Command command = new(by, $"evaluation:{Id}:ask", "");
             await Record(
                 command,
                 it => it.PlanUsual(standing, activity, Clock.Now()),
-                AppendExtras.Silent,
+                AppendExtras.SkipIfNoEvents,
                 cancellation
             );
         }
@@ -214,11 +214,11 @@ internal sealed class EvaluationGrain(
 
     protected override Task HandleDue(CancellationToken cancellation)
     {
-        Command command = new(Caller.System, $"evaluation:{Id}:due@{Journal.Durable.Version}", "");
+        Command command = new(Caller.System, $"evaluation:{Id}:due@{Journal.DurableState.Version}", "");
         return RecordAndView(
             command,
             (it, standing) => it.Due(standing, Clock.Now()),
-            new(Texts: [], [EvaluationTickets.Forget(Id)], RememberNothing: true),
+            new(Texts: [], [EvaluationTickets.Forget(Id)], SkipsEmptyCommand: true),
             cancellation
         );
     }
@@ -286,8 +286,8 @@ internal sealed class EvaluationGrain(
     /// <summary>Finds shown answers by their text. Forms change line ends, and hashes are salted since 0.5.0.</summary>
     private async Task<ImmutableArray<string>> HashesOf(string text, CancellationToken cancellation)
     {
-        await Journal.Settled(cancellation);
-        var shown = await ReadTexts([.. Journal.Durable.State.ShownTexts()], cancellation);
+        await Journal.WaitUntilSettled(cancellation);
+        var shown = await ReadTexts([.. Journal.DurableState.State.ShownTexts()], cancellation);
         var same = shown.Values.Where(it => it.Body.ReplaceLineEndings() == text.ReplaceLineEndings());
         return [.. same.Select(it => it.Hash).DefaultIfEmpty(WrittenText.Hash("", text))];
     }
@@ -342,7 +342,7 @@ internal sealed class EvaluationGrain(
     private async Task<Outcome<ActivityStanding>> LoadStanding(Caller by, CancellationToken cancellation)
     {
         var standing = await GrainFactory.Activity(Id).Standing(by, cancellation);
-        ForgetIfUnknown();
+        DeactivateSoonIfUnknown();
 
         return standing;
     }

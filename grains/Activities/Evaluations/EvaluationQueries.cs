@@ -29,27 +29,27 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
         Conditions where = new();
         var sorted = isNarrow ? "l" : "r";
         var from = isNarrow
-            ? $"activity_label l JOIN evaluation_result r ON r.question = {where.Value(filter.Question)} AND r.dated = l.dated AND r.activity = l.activity"
+            ? $"activity_label l JOIN evaluation_result r ON r.question = {where.AddParameter(filter.Question)} AND r.dated = l.dated AND r.activity = l.activity"
             : "evaluation_result r";
         where.Add(
             isNarrow
-                ? $"l.kind = {where.Value(labels[0].Kind)} AND {labels[0].In("l.value", where)}"
-                : $"r.question = {where.Value(filter.Question)}"
+                ? $"l.kind = {where.AddParameter(labels[0].Kind)} AND {labels[0].In("l.value", where)}"
+                : $"r.question = {where.AddParameter(filter.Question)}"
         );
         foreach (var label in labels[(isNarrow ? 1 : 0)..])
         {
             where.Add(label.IsAmong("activity_label m WHERE m.activity = r.activity", where));
         }
 
-        where.When($"{sorted}.dated >=", filter.Selection.From);
-        where.When($"{sorted}.dated <", filter.Selection.To);
-        where.When($"({sorted}.dated, {sorted}.activity) <", before?.Dated, before?.Id.Value);
+        where.AddIfGiven($"{sorted}.dated >=", filter.Selection.From);
+        where.AddIfGiven($"{sorted}.dated <", filter.Selection.To);
+        where.AddIfGiven($"({sorted}.dated, {sorted}.activity) <", before?.Dated, before?.Id.Value);
 
-        return where.Of(
+        return where.ToStatement(
             $"""
             SELECT r.activity AS activity, r.dated AS dated, r.answered AS answered, r.counts AS counts, a.owner AS owner, a.others AS others, a.members AS members, a.facts AS facts
-            FROM {from} JOIN activity_row a ON a.id = r.activity AND {Conditions.Residual("a.state = 'reported'")}
-            WHERE {where} ORDER BY {sorted}.dated DESC, {sorted}.activity DESC LIMIT {where.Value((long)limit)}
+            FROM {from} JOIN activity_row a ON a.id = r.activity AND {Conditions.WithoutIndex("a.state = 'reported'")}
+            WHERE {where} ORDER BY {sorted}.dated DESC, {sorted}.activity DESC LIMIT {where.AddParameter((long)limit)}
             """
         );
     }

@@ -83,7 +83,7 @@ internal sealed class EvaluationTickets(IRegistrationsKey key, Registrants regis
             return false;
         }
 
-        var query = Statements.In(
+        var query = Statements.WithInList(
             "SELECT ticket FROM evaluation_turn WHERE activity = @p0 AND ticket IN",
             registrations.Select(it => Of(activity, it)),
             activity.Value
@@ -103,7 +103,7 @@ internal sealed class EvaluationTickets(IRegistrationsKey key, Registrants regis
     public static Statement Forget(ActivityId activity) =>
         Statement.Of($"DELETE FROM evaluation_turn WHERE activity = {activity.Value}") with
         {
-            Erases = true,
+            IsErasure = true,
         };
 
     private string ProofOf(ActivityId activity, string nonce) =>

@@ -157,13 +157,13 @@ internal sealed partial record Offering
 
     /// <summary>Changes one date, after <see cref="CheckDate"/> and <see cref="Prepare"/>.</summary>
     public Decision<OfferingEvent> ChangeDate(Caller by, PreparedOffering prepared, DateTimeOffset now) =>
-        Change(by, prepared.Hashed, now).Unless(prepared.CheckLimits());
+        Change(by, prepared.Hashed, now).UnlessRefused(prepared.CheckLimits());
 
     /// <summary>Changes any facts, after <see cref="Prepare"/>. Dates with times of their own follow a changed series.</summary>
     public Decision<OfferingEvent> ChangeSeries(Caller by, PreparedOffering prepared, DateTimeOffset now)
     {
         var times = prepared.Hashed.Times.After(Facts?.Times ?? WeeklyTimes.None, Oslo.DayOf(now));
-        return Change(by, prepared.Hashed with { Times = times }, now).Unless(prepared.CheckLimits());
+        return Change(by, prepared.Hashed with { Times = times }, now).UnlessRefused(prepared.CheckLimits());
     }
 
     /// <summary>Changes and publishes, after <see cref="CheckOwner"/> and <see cref="Prepare"/>.</summary>
@@ -226,7 +226,7 @@ internal sealed partial record Offering
     /// <param name="prepared">The facts without the exception.</param>
     public Decision<OfferingEvent> Restore(Caller by, PreparedOffering prepared, DateOnly day, DateTimeOffset now)
     {
-        var changed = Change(by, prepared.Hashed, now).Unless(prepared.CheckLimits());
+        var changed = Change(by, prepared.Hashed, now).UnlessRefused(prepared.CheckLimits());
         var isCounted = Counts.Any(it => it.Day == day);
         return isCounted ? changed.Then(_ => new OfferingCounted(day, People: null)) : changed;
     }

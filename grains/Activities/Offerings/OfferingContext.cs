@@ -8,7 +8,7 @@ namespace NetworkBackend.Offerings;
 /// <param name="Stored">The current facts with their texts; null if there are none that the caller may see.</param>
 /// <param name="MayNameNetworks">True if the caller may name all networks that are added.</param>
 /// <param name="House">The house that the place names; null if there is none.</param>
-internal sealed record OfferingContext(OfferingFacts? Stored, bool MayNameNetworks, House? House);
+internal sealed record OfferingContext(OfferingFacts? Stored, bool MayNameNetworks, CentreWithHours? House);
 
 /// <summary>The centre for which an offering is created or published.</summary>
 internal sealed record OfferingOwnerContext(bool IsCentre, bool IsClosed);

@@ -14,11 +14,11 @@ namespace NetworkBackend.Offerings;
 /// <summary>Maps the events of an offering to state and read-model rows.</summary>
 internal sealed class OfferingDefinition : IAggregateDefinition<Offering, OfferingEvent>
 {
-    public string Name => "offering";
+    public string GrainTypeName => "offering";
 
-    public char Prefix => 'v';
+    public char KeyPrefix => 'v';
 
-    public Offering Empty => Offering.None;
+    public Offering InitialState => Offering.None;
 
     public ImmutableArray<string> Tables { get; } =
     [
@@ -31,9 +31,9 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
         RemovedNetworks.Table,
     ];
 
-    public ImmutableArray<string> Writing { get; } = ["offering.written"];
+    public ImmutableArray<string> EditEventTypes { get; } = ["offering.written"];
 
-    public int SnapshotForm => 3;
+    public int SnapshotFormatVersion => 3;
 
     public Offering With(Offering state, OfferingEvent change) => state.With(change);
 
@@ -59,10 +59,10 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Offering, OfferingEvent> applied) =>
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Offering, OfferingEvent> applied) =>
         [applied.After.Owner];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Offering, OfferingEvent> applied)
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Offering, OfferingEvent> applied)
     {
         var id = applied.Id;
         var after = applied.After;

@@ -20,7 +20,7 @@ internal sealed partial class OfferingGrain
             Record(
                 command,
                 it => it.RemoveNetwork(removal.Network, reason.Hash, Clock.Now()),
-                AppendExtras.Silent with
+                AppendExtras.SkipIfNoEvents with
                 {
                     Texts = [reason],
                 },
@@ -33,7 +33,7 @@ internal sealed partial class OfferingGrain
         var outcome = await Record(
             command,
             it => it.AcknowledgeRemoval(command.By, network, Journal.Stream),
-            AppendExtras.Silent,
+            AppendExtras.SkipIfNoEvents,
             cancellation
         );
         return outcome.Refusal;
@@ -41,5 +41,5 @@ internal sealed partial class OfferingGrain
 
     /// <summary>Erases all texts but these, and the reasons of coordinators that the owner has not read.</summary>
     private Statement EraseOthers(IEnumerable<string> kept) =>
-        ErasedTexts.EraseOthers(Journal.Stream, kept.Concat(Journal.Durable.State.RemovedFrom.ReasonHashes()));
+        ErasedTexts.EraseOthers(Journal.Stream, kept.Concat(Journal.DurableState.State.RemovedFrom.ReasonHashes()));
 }

@@ -22,7 +22,7 @@ internal sealed partial class OfferingGrain(
     TimeProvider clock
 ) : ScheduledGrain<Offering, OfferingEvent>(journal, clock), IOfferingGrain
 {
-    protected override DateTimeOffset? NextDue => Journal.Durable.State.Facts?.Times.ForgetsAt;
+    protected override DateTimeOffset? NextDue => Journal.DurableState.State.Facts?.Times.ForgetsAt;
 
     private DateOnly Today => Oslo.DayOf(Clock.GetUtcNow());
 
@@ -56,7 +56,7 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        if (await Current(cancellation) is not { } current)
+        if (await LoadCurrent(cancellation) is not { } current)
         {
             return OfferingRefusals.NotFound;
         }
@@ -76,7 +76,7 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        if (await Current(cancellation) is not { } current)
+        if (await LoadCurrent(cancellation) is not { } current)
         {
             return OfferingRefusals.NotFound;
         }
@@ -116,7 +116,7 @@ internal sealed partial class OfferingGrain(
             return OfferingRefusals.NotFound;
         }
 
-        var owner = Journal.Durable.State.Owner;
+        var owner = Journal.DurableState.State.Owner;
         var now = Clock.GetUtcNow();
         if (Offering.CheckOwner(await LoadOwner(cancellation)) is { } refusal)
         {
@@ -154,7 +154,7 @@ internal sealed partial class OfferingGrain(
     {
         if (await VisibleFacts(command.By, cancellation) is { } left)
         {
-            var facts = OfferingTexts.AfterRestore(Journal.Durable.State.Facts!, left);
+            var facts = OfferingTexts.AfterRestore(Journal.DurableState.State.Facts!, left);
             var hashed = OfferingTexts.Hashed(facts);
             await Store(command, facts, it => it.Erase(hashed, Clock.GetUtcNow()), cancellation);
         }
@@ -177,7 +177,7 @@ internal sealed partial class OfferingGrain(
 
     public async Task<Outcome<OfferingView>> Move(Command command, OfferingState to, CancellationToken cancellation)
     {
-        var publishes = to == OfferingState.Published && Journal.Durable.State.Facts is not null;
+        var publishes = to == OfferingState.Published && Journal.DurableState.State.Facts is not null;
         if (publishes && Offering.CheckOwner(await LoadOwner(cancellation)) is { } refusal)
         {
             return refusal;
@@ -205,7 +205,7 @@ internal sealed partial class OfferingGrain(
         var changed = facts with { Times = facts.Times.With(date) };
         return await Write(
             command,
-            Journal.Durable.State.Owner,
+            Journal.DurableState.State.Owner,
             changed,
             (it, prepared) => it.ChangeDate(command.By, prepared, Clock.GetUtcNow()),
             cancellation
@@ -251,7 +251,7 @@ internal sealed partial class OfferingGrain(
         var restored = facts with { Times = facts.Times.Without(date) };
         return await Write(
             command,
-            Journal.Durable.State.Owner,
+            Journal.DurableState.State.Owner,
             restored,
             (it, prepared) => it.Restore(command.By, prepared, date, Clock.GetUtcNow()),
             cancellation
@@ -263,7 +263,7 @@ internal sealed partial class OfferingGrain(
 
     public async Task<Outcome<OfferingView>> Get(Caller by, CancellationToken cancellation)
     {
-        if (await Current(cancellation) is not { } current)
+        if (await LoadCurrent(cancellation) is not { } current)
         {
             return OfferingRefusals.NotFound;
         }
@@ -274,7 +274,7 @@ internal sealed partial class OfferingGrain(
     }
 
     public async Task<bool> HasBeenPublic(CancellationToken cancellation) =>
-        await Current(cancellation) is { State.HasBeenPublic: true };
+        await LoadCurrent(cancellation) is { State.HasBeenPublic: true };
 
     public async Task<Outcome<bool>> AnswerAsHost(
         Command command,
@@ -310,21 +310,21 @@ internal sealed partial class OfferingGrain(
         }
     }
 
-    protected override void WhenRecorded(AppendExtras extras)
+    protected override void OnRecorded(AppendExtras extras)
     {
-        base.WhenRecorded(extras);
+        base.OnRecorded(extras);
         GrainFactory.HouseWatch.LookNow(CancellationToken.None).Ignore();
     }
 
     /// <summary>Forgets days that differed long ago, with their reasons.</summary>
     protected override async Task HandleDue(CancellationToken cancellation)
     {
-        var version = Journal.Durable.Version;
-        var facts = Journal.Durable.State.Facts!;
+        var version = Journal.DurableState.Version;
+        var facts = Journal.DurableState.State.Facts!;
         var today = Today;
         var kept = OfferingTexts.In(facts with { Times = facts.Times.KeptOn(today) });
         Command command = new(Caller.System, $"offering:{IdText}:tidy@{version}", "", version);
-        var extras = AppendExtras.None with { Personal = [EraseOthers(kept)] };
+        var extras = AppendExtras.None with { ExtraStatements = [EraseOthers(kept)] };
         await Record(command, it => it.Tidy(today), extras, cancellation);
     }
 
@@ -375,7 +375,7 @@ internal sealed partial class OfferingGrain(
 
     /// <summary>The owner of an existing offering, which is always a centre.</summary>
     private async Task<OfferingOwnerContext> LoadOwner(CancellationToken cancellation) =>
-        new(IsCentre: true, await GrainFactory.IsClosed(Journal.Durable.State.Owner, cancellation));
+        new(IsCentre: true, await GrainFactory.IsClosed(Journal.DurableState.State.Owner, cancellation));
 
     /// <summary>Records facts with their texts, and erases all earlier texts.</summary>
     private async Task<Outcome<OfferingView>> Store(
@@ -389,7 +389,7 @@ internal sealed partial class OfferingGrain(
         AppendExtras extras = AppendExtras.None with
         {
             Texts = texts,
-            Personal = [EraseOthers(texts.Select(it => it.Hash))],
+            ExtraStatements = [EraseOthers(texts.Select(it => it.Hash))],
         };
         var outcome = await Record(command, it => it.WithNotice(decide(it)), extras, cancellation);
         return await outcome.Then(it => View(it, command.By, cancellation));

@@ -12,7 +12,7 @@ internal static class OfferingPlaces
     /// <param name="sent">The place in the request, with the stored location if it has none.</param>
     /// <param name="stored">The stored place; null for a new offering.</param>
     /// <param name="house">The house that it names; null if there is no such centre.</param>
-    public static Outcome<OfferingPlace> Settle(OfferingPlace sent, OfferingPlace? stored, House? house)
+    public static Outcome<OfferingPlace> Settle(OfferingPlace sent, OfferingPlace? stored, CentreWithHours? house)
     {
         var isSameLocation = sent.Location == stored?.Location;
         var isSameAddress = stored is not null && (sent.Town, sent.Address) == (stored.Town, stored.Address);
@@ -36,7 +36,7 @@ internal static class OfferingPlaces
     }
 
     /// <summary>The place after a centre has moved. Without a location, a matching street address means its house.</summary>
-    public static OfferingPlace Follow(OfferingPlace place, House before, House after)
+    public static OfferingPlace Follow(OfferingPlace place, CentreWithHours before, CentreWithHours after)
     {
         var isInHouse = place.Location is { } location
             ? location.Centre == before.Id
@@ -45,7 +45,7 @@ internal static class OfferingPlaces
     }
 
     /// <summary>A centre that has not said where it is contradicts no address.</summary>
-    private static bool IsIn(House house, OfferingPlace place) =>
+    private static bool IsIn(CentreWithHours house, OfferingPlace place) =>
         place.Town is not null
         && (
             (place.Location is not null && house.Address is null)
@@ -53,7 +53,7 @@ internal static class OfferingPlaces
         );
 
     /// <summary>An address that people get on contact stays hidden.</summary>
-    private static OfferingPlace In(House house, OfferingPlace place) =>
+    private static OfferingPlace In(CentreWithHours house, OfferingPlace place) =>
         place with
         {
             Town = new[] { house.Place?.Name, place.Town }.FirstOrDefault(it =>

@@ -34,13 +34,13 @@ internal sealed class OfferingQueries(
         Conditions where = new(("o.owner =", centre?.Value), ("o.id >", after ?? ""));
         where.Add(
             $"""
-            (o.owner = {where.Value(own)} OR (o.state IN ('Published', 'Paused') AND (o.members_of = '' OR EXISTS (
-              SELECT 1 FROM membership_row r WHERE r.member = {where.Value(reader)}
+            (o.owner = {where.AddParameter(own)} OR (o.state IN ('Published', 'Paused') AND (o.members_of = '' OR EXISTS (
+              SELECT 1 FROM membership_row r WHERE r.member = {where.AddParameter(reader)}
                 AND r.state = 'active' AND o.members_of LIKE '%,' || r.network || ',%'))))
             """
         );
         var found = await readModel.Query(
-            where.Of($"SELECT * FROM offering_row o WHERE {where} ORDER BY o.id LIMIT {where.Value((long)limit)}"),
+            where.ToStatement($"SELECT * FROM offering_row o WHERE {where} ORDER BY o.id LIMIT {where.AddParameter((long)limit)}"),
             Row,
             cancellation
         );
@@ -143,7 +143,7 @@ internal sealed class OfferingQueries(
             WHERE NOT redacted AND stream > 'offering/' AND stream < 'offering0' AND stream IN
             """;
         var texts = await readModel.Query(
-            Statements.In(Sql, stored.Select(it => $"offering/v:{it.View.Id}")),
+            Statements.WithInList(Sql, stored.Select(it => $"offering/v:{it.View.Id}")),
             row =>
                 (
                     Key: (row.Text("stream"), row.Text("hash")),

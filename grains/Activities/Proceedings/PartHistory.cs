@@ -93,7 +93,7 @@ internal sealed class PartHistory(IReadModel readModel, IEventStore store) : ISi
         foreach (var hashes in untitled.Chunk(TitlesAtOnce))
         {
             var found = await readModel.Query(
-                Statements.In("SELECT hash, title FROM content WHERE stream = @p0 AND hash IN", hashes, stream),
+                Statements.WithInList("SELECT hash, title FROM content WHERE stream = @p0 AND hash IN", hashes, stream),
                 row => (Hash: row.Text("hash"), Title: row.Text("title")),
                 cancellation
             );

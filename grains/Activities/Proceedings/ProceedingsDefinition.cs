@@ -10,15 +10,15 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
 {
     private const string Placeholder = "Slettet";
 
-    public string Name => "proceedings";
+    public string GrainTypeName => "proceedings";
 
-    public char Prefix => 'a';
+    public char KeyPrefix => 'a';
 
-    public ActivityProceedings Empty => ActivityProceedings.None;
+    public ActivityProceedings InitialState => ActivityProceedings.None;
 
     public ImmutableArray<string> Tables { get; } = ["proceedings_part", "change"];
 
-    public int SnapshotForm => 3;
+    public int SnapshotFormatVersion => 3;
 
     public ActivityProceedings With(ActivityProceedings state, ProceedingsEvent change) => state.With(change);
 
@@ -37,12 +37,12 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
         };
 
     /// <summary>If a current text is among them, because its correction came after the backup, the reason takes its place.</summary>
-    public IEnumerable<ProceedingsEvent> ErasedAgain(RepeatedErasure<ActivityProceedings, ProceedingsEvent> erased)
+    public IEnumerable<ProceedingsEvent> RepeatedErasureEvents(RepeatedErasure<ActivityProceedings, ProceedingsEvent> erased)
     {
         var written = erased
             .History.Select(it => it.Change)
             .OfType<PartWritten>()
-            .Where(it => erased.Hashes.Contains(it.Part.Stored));
+            .Where(it => erased.ErasedTextHashes.Contains(it.Part.Stored));
         foreach (var some in written.GroupBy(it => it.Part.Id))
         {
             // Followers begin anew after a restore, so it does not matter whether the texts became public only later, with the report.
@@ -57,7 +57,7 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
                 last.IsPublic,
                 last.IsUnlisted
             );
-            if (erased.Now.Find(some.Key) is { } current && hashes.Contains(current.Stored))
+            if (erased.CurrentState.Find(some.Key) is { } current && hashes.Contains(current.Stored))
             {
                 yield return new PartWritten(
                     current.ReplacedBy(Placeholder, erased.Reason, erased.At),
@@ -69,9 +69,9 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
     }
 
     /// <summary>Empty, because the author's organisation always finds its own changes.</summary>
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<ActivityProceedings, ProceedingsEvent> happened) => [];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<ActivityProceedings, ProceedingsEvent> happened) => [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<ActivityProceedings, ProceedingsEvent> happened)
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<ActivityProceedings, ProceedingsEvent> happened)
     {
         List<Statement> rows = [];
         if (happened.Change is PartWritten { Part: var part })

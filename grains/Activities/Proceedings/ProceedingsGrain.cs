@@ -69,7 +69,7 @@ internal sealed class ProceedingsGrain(
 
         // The current text: the one of that time may have been erased before a repeated request.
         return await outcome.Then(async _ =>
-            (await View(Journal.Durable.State.Find(redaction.Part)!, cancellation)).Value!
+            (await View(Journal.DurableState.State.Find(redaction.Part)!, cancellation)).Value!
         );
     }
 
@@ -81,7 +81,7 @@ internal sealed class ProceedingsGrain(
             return standing.Refusal;
         }
 
-        var (found, refusal) = Journal.Durable.State.Seen(part, standing.Value);
+        var (found, refusal) = Journal.DurableState.State.Seen(part, standing.Value);
         return refusal is not null ? refusal : await View(found!, version, standing.Value, cancellation);
     }
 
@@ -94,7 +94,7 @@ internal sealed class ProceedingsGrain(
     )
     {
         var standing = await LoadStanding(by, cancellation);
-        var proceedings = Journal.Durable.State;
+        var proceedings = Journal.DurableState.State;
         var refusal = standing.Refusal ?? proceedings.Seen(part, standing.Value!).Refusal;
         if (refusal is not null)
         {
@@ -121,33 +121,33 @@ internal sealed class ProceedingsGrain(
 
     public async Task<Outcome<ImmutableArray<PartSummary>>> GroupWork(Caller by, CancellationToken cancellation)
     {
-        await Journal.Settled(cancellation);
+        await Journal.WaitUntilSettled(cancellation);
         var standing = await LoadStanding(by, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
         }
 
-        var parts = Journal.Durable.State.GroupWork(standing.Value);
+        var parts = Journal.DurableState.State.GroupWork(standing.Value);
         var titled = await history.Titled(Journal.Stream, [.. parts], cancellation);
         return titled.Select(it => it.Summary).ToImmutableArray();
     }
 
     public async Task<Outcome<MinutesView>> Minutes(Caller by, CancellationToken cancellation)
     {
-        await Journal.Settled(cancellation);
+        await Journal.WaitUntilSettled(cancellation);
         var standing = await LoadStanding(by, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
         }
 
-        if (Journal.Durable.State.Seen(PartId.Minutes, standing.Value).Refusal is { } refusal)
+        if (Journal.DurableState.State.Seen(PartId.Minutes, standing.Value).Refusal is { } refusal)
         {
             return refusal;
         }
 
-        return await View(Journal.Durable.State, standing.Value, cancellation);
+        return await View(Journal.DurableState.State, standing.Value, cancellation);
     }
 
     public async Task<Outcome<MinutesView>> Agree(Command command, string hash, CancellationToken cancellation)
@@ -167,7 +167,7 @@ internal sealed class ProceedingsGrain(
         );
 
         // The current minutes: those of that time may have been corrected before a repeated request.
-        return await outcome.Then(_ => View(Journal.Durable.State, standing.Value, cancellation));
+        return await outcome.Then(_ => View(Journal.DurableState.State, standing.Value, cancellation));
     }
 
     public async Task<Outcome<QuotedPart>> Quote(Caller by, PartId part, int? version, CancellationToken cancellation)
@@ -178,7 +178,7 @@ internal sealed class ProceedingsGrain(
             return standing.Refusal;
         }
 
-        var (found, refusal) = Journal.Durable.State.Quotable(part, standing.Value);
+        var (found, refusal) = Journal.DurableState.State.Quotable(part, standing.Value);
         if (refusal is not null)
         {
             return refusal;
@@ -210,7 +210,7 @@ internal sealed class ProceedingsGrain(
             return refusal;
         }
 
-        return await reports.Of(Id, by, Journal.Stream, Journal.Durable.State, format, cancellation);
+        return await reports.Of(Id, by, Journal.Stream, Journal.DurableState.State, format, cancellation);
     }
 
     private async Task<MinutesView> View(
@@ -236,7 +236,7 @@ internal sealed class ProceedingsGrain(
         CancellationToken cancellation
     )
     {
-        var proceedings = Journal.Durable.State;
+        var proceedings = Journal.DurableState.State;
         if (version is null || version == newest.Version)
         {
             return await View(newest, cancellation);
@@ -262,7 +262,7 @@ internal sealed class ProceedingsGrain(
     private async Task<Outcome<ActivityStanding>> LoadStanding(Caller by, CancellationToken cancellation)
     {
         var standing = await GrainFactory.Activity(Id).Standing(by, cancellation);
-        ForgetIfUnknown();
+        DeactivateSoonIfUnknown();
 
         return standing;
     }
@@ -297,7 +297,7 @@ internal sealed class ProceedingsGrain(
             var decision = events
                 .Aggregate(before, (state, change) => state.With(change))
                 .Redact(standing, redaction, versions, reason.Hash, clock.Now());
-            return new(decision, new([.. texts, reason], ErasedTexts.Of(Journal.Stream, HashesOf(decision)).Personal));
+            return new(decision, new([.. texts, reason], ErasedTexts.Of(Journal.Stream, HashesOf(decision)).ExtraStatements));
         }
     }
 }

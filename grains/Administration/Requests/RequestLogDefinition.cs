@@ -7,19 +7,19 @@ namespace NetworkBackend.Requests;
 
 internal sealed class RequestLogDefinition : IAggregateDefinition<RequestLog, RequestEvent>
 {
-    public string Name => "request";
+    public string GrainTypeName => "request";
 
-    public char Prefix => 'r';
+    public char KeyPrefix => 'r';
 
-    public RequestLog Empty => RequestLog.Empty;
+    public RequestLog InitialState => RequestLog.Empty;
 
     public ImmutableArray<string> Tables => [];
 
-    public int SnapshotForm => 1;
+    public int SnapshotFormatVersion => 1;
 
     public RequestLog With(RequestLog state, RequestEvent change) => state;
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<RequestLog, RequestEvent> happened) => [];
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<RequestLog, RequestEvent> happened) => [];
 
     public string AuditSentence(string id, RequestEvent change) =>
         change switch
@@ -39,6 +39,6 @@ internal sealed class RequestLogDefinition : IAggregateDefinition<RequestLog, Re
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<RequestLog, RequestEvent> happened) =>
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<RequestLog, RequestEvent> happened) =>
         OrganisationId.TryFrom(happened.Id, out var organisation) ? [organisation] : [];
 }

@@ -41,22 +41,22 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
         {
             Conditions where = new();
             where.Add(
-                $"(r.activity, r.registration) > ({where.Value(last.Activity)}, {where.Value(last.Registration)})"
+                $"(r.activity, r.registration) > ({where.AddParameter(last.Activity)}, {where.AddParameter(last.Registration)})"
             );
             if (onlyOrganisation is { } organisation)
             {
                 where.Add(
-                    $"r.activity IN (SELECT activity FROM activity_label WHERE kind = 'any.party' AND value = {where.Value(organisation.Value)})"
+                    $"r.activity IN (SELECT activity FROM activity_label WHERE kind = 'any.party' AND value = {where.AddParameter(organisation.Value)})"
                 );
             }
 
             var page = await readModel.Query(
-                where.Of(
+                where.ToStatement(
                     $"""
                     SELECT r.registration AS registration, r.activity AS activity, COALESCE(r.name, p.name) AS name, COALESCE(r.email, p.email) AS email,
                       r.phone AS phone, p.id AS person
                     FROM registrant r LEFT JOIN person p ON p.id = r.person
-                    WHERE {where} ORDER BY r.activity, r.registration LIMIT {where.Value((long)PageSize)}
+                    WHERE {where} ORDER BY r.activity, r.registration LIMIT {where.AddParameter((long)PageSize)}
                     """
                 ),
                 row => new PersonEntry(
@@ -90,7 +90,7 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
     {
         Conditions where = new();
         where.Add("p.name IS NOT NULL");
-        var organisationParameter = onlyOrganisation is { } organisation ? where.Value(organisation.Value) : null;
+        var organisationParameter = onlyOrganisation is { } organisation ? where.AddParameter(organisation.Value) : null;
         if (organisationParameter is not null)
         {
             where.Add(
@@ -103,7 +103,7 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
 
         var onlyOwnAddress = organisationParameter is null ? "" : $" AND a.organisation = {organisationParameter}";
         var people = await readModel.Query(
-            where.Of(
+            where.ToStatement(
                 $"""
                 SELECT p.id AS id, p.name AS name, p.email AS email, a.address AS address
                 FROM person p LEFT JOIN {StaffAddresses} a ON a.person = p.id{onlyOwnAddress} WHERE {where}

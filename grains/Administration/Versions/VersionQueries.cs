@@ -37,15 +37,15 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
             return null;
         }
 
-        var written = concepts.Single(it => it.Name == concept);
+        var written = concepts.Single(it => it.ResourceType == concept);
         var last = TextHistory.Events(
             "at, person, organisation",
             written.StreamOf(id),
-            [.. written.Writing],
+            [.. written.EventTypesOfEdits],
             long.MaxValue,
             1
         );
-        return (await readModel.Query(last, Rows.Author, cancellation)).SingleOrDefault();
+        return (await readModel.Query(last, RowExtensions.ReadAuthorship, cancellation)).SingleOrDefault();
     }
 
     public async Task<Outcome<ImmutableArray<ActivityVersion>>> OfActivity(
@@ -155,7 +155,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
     ) =>
         readModel.Query(
             TextHistory.Events(
-                $"type, version, payload, {EventTexts.Of("journal")} AS texts, at, person, organisation",
+                $"type, version, payload, {EventTexts.StoredTextsSql("journal")} AS texts, at, person, organisation",
                 stream,
                 types,
                 before,
@@ -164,9 +164,9 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
             row =>
                 read(
                     row.Long("version"),
-                    row.Author(),
+                    row.ReadAuthorship(),
                     row.Text("type"),
-                    EventTexts.Whole(row.Text("payload"), row.TextOrNull("texts"))
+                    EventTexts.WithTexts(row.Text("payload"), row.TextOrNull("texts"))
                 ),
             cancellation
         );

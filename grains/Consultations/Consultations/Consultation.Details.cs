@@ -64,7 +64,7 @@ internal sealed partial record Consultation
     ) =>
         ChangeDetails(by, basedOn, change, now, context.Coordinates)
             .Then(events => With(events).ResumeIfLater(Plan, now))
-            .Unless(context.CheckNetwork());
+            .UnlessRefused(context.CheckNetwork());
 
     private Decision<ConsultationEvent> ResumeIfLater(ConsultationPlan before, DateTimeOffset now)
     {

@@ -36,7 +36,7 @@ internal sealed partial record Consultation
             _ when Response.State != ResponseState.Submitted => ConsultationRefusals.TextStillStands,
             _ => EraseTitle(texts.RemoveAll(Response.Redacted.Contains), redaction.Reason),
         };
-        return decision.Unless(CommandTextFields.RedactionReason.Check(redaction.Reason));
+        return decision.UnlessRefused(CommandTextFields.RedactionReason.Check(redaction.Reason));
     }
 
     /// <summary>

@@ -48,7 +48,7 @@ internal sealed partial record Consultation
 
     /// <summary>Decides an outsider's command on a hidden op-ed as if nothing had its id, so that no refusal reveals it.</summary>
     public static Decision<ConsultationEvent> RefuseAsUnknown(Func<Consultation, Decision<ConsultationEvent>> decide) =>
-        decide(None).Unless(ConsultationRefusals.NotFound);
+        decide(None).UnlessRefused(ConsultationRefusals.NotFound);
 
     /// <summary>The rule for work that begins now.</summary>
     public PlanRule FittedRule(DateTimeOffset now) => IsOpEd ? Rule : Planning.Fitted(ReadyBy, Rule, now);

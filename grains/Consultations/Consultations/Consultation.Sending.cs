@@ -60,7 +60,7 @@ internal sealed partial record Consultation
         return decision with
         {
             Events = isDiscarded ? decision.Events : [new ResponseFileDiscarded(now), .. decision.Events],
-            Personal = [.. decision.Personal ?? [], .. ErasedTexts.Delete(stream, file.FileAndTexts())],
+            ExtraStatements = [.. decision.ExtraStatements ?? [], .. ErasedTexts.Delete(stream, file.FileAndTexts())],
         };
     }
 

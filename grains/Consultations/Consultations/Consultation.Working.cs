@@ -29,7 +29,7 @@ internal sealed partial record Consultation
         Response
             .Judge(work, given, statement)
             .Then(events => With(events).Response.ConfirmEach(work.By, request.Confirmed))
-            .Unless(GivenVerdictFields.All.Check(request) ?? CheckHeadline(request))
+            .UnlessRefused(GivenVerdictFields.All.Check(request) ?? CheckHeadline(request))
             .UnlessClosed(work.ClosedCentres, _ => SignsNow(request) ? [given.Centre] : []);
 
     public Refusal? CheckVerdictRequest(Caller by, GivenVerdict request, DateTimeOffset now) =>
@@ -60,7 +60,7 @@ internal sealed partial record Consultation
     ) =>
         Response
             .Write(work, basedOn, written, replaced, request.Confirmed)
-            .Unless(SectionTextFields.All.Check(request));
+            .UnlessRefused(SectionTextFields.All.Check(request));
 
     /// <remarks><see cref="ResponseDiscussion.Check"/> has checked the range against the section's text.</remarks>
     public Decision<ConsultationEvent> Propose(
@@ -71,7 +71,7 @@ internal sealed partial record Consultation
     )
     {
         OpenAmendment amendment = new(Id: 0, section, request.BasedOn, request.From, request.To, textHash);
-        return Response.Propose(work, amendment).Unless(ProposedAmendmentFields.All.Check(request));
+        return Response.Propose(work, amendment).UnlessRefused(ProposedAmendmentFields.All.Check(request));
     }
 
     /// <param name="stored">The normalised text.</param>
@@ -82,7 +82,7 @@ internal sealed partial record Consultation
         string text,
         StoredText stored
     ) =>
-        Response.Comment(work, section, thread, stored.Body, stored.Hash).Unless(CommandTextFields.Comment.Check(text));
+        Response.Comment(work, section, thread, stored.Body, stored.Hash).UnlessRefused(CommandTextFields.Comment.Check(text));
 
     /// <summary>Adds a last comment to a thread, and resolves it.</summary>
     public Decision<ConsultationEvent> ConcludeThread(
@@ -94,7 +94,7 @@ internal sealed partial record Consultation
     ) => Comment(work, section, thread, text, stored).Then(events => With(events).Response.Resolve(work, thread));
 
     public Decision<ConsultationEvent> BeginSigning(WorkContext work) =>
-        Response.BeginSigning(work).Unless(Response.CannotAskUnreviewed());
+        Response.BeginSigning(work).UnlessRefused(Response.CannotAskUnreviewed());
 
     /// <summary>Adds a party. The successor of a lead that has closed down also takes over the lead.</summary>
     public Decision<ConsultationEvent> AddParty(WorkContext work, OrganisationId party, NewPartyContext context) =>
@@ -103,6 +103,6 @@ internal sealed partial record Consultation
             .Then(events =>
                 context.SucceededLead is { } lead ? With(events).Response.InheritLead(lead, party) : Decision.AlreadySo
             )
-            .Unless(context.Exists ? null : ConsultationRefusals.NotCentres($"{party}"))
+            .UnlessRefused(context.Exists ? null : ConsultationRefusals.NotCentres($"{party}"))
             .UnlessClosed(work.ClosedCentres, _ => [party]);
 }

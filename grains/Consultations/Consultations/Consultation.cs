@@ -76,8 +76,8 @@ internal sealed partial record Consultation
             )
             .Then(events => Response.Begin(by, With(events), response, context, sections, now))
             .Then(events => response.Asks ? With(events).Response.AskAtOnce(by, response, now) : Decision.AlreadySo)
-            .Unless(SectionTextFields.All.CheckEach(response.Sections, []))
-            .Unless(context.CheckNetwork())
+            .UnlessRefused(SectionTextFields.All.CheckEach(response.Sections, []))
+            .UnlessRefused(context.CheckNetwork())
             .UnlessClosed(context.ClosedCentres, _ => context.ClosedCentres);
     }
 
@@ -129,7 +129,7 @@ internal sealed partial record Consultation
         return Response
             .Reopen(work, reason, reasonHash)
             .Then(_ => replanned)
-            .Unless(CommandTextFields.ResponseReason.Check(reason));
+            .UnlessRefused(CommandTextFields.ResponseReason.Check(reason));
     }
 
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>

@@ -15,11 +15,11 @@ namespace NetworkBackend.Consultations;
 /// <summary>Maps a consultation's events to state, read-model rows and messages.</summary>
 internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation, ConsultationEvent>
 {
-    public string Name => "consultation";
+    public string GrainTypeName => "consultation";
 
-    public char Prefix => 'h';
+    public char KeyPrefix => 'h';
 
-    public Consultation Empty => Consultation.None;
+    public Consultation InitialState => Consultation.None;
 
     public ImmutableArray<string> Tables { get; } =
     [
@@ -38,12 +38,12 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         RemovedNetworks.Table,
     ];
 
-    public ImmutableArray<string> Writing { get; } = ["consultation.discovered", "consultation.changed"];
+    public ImmutableArray<string> EditEventTypes { get; } = ["consultation.discovered", "consultation.changed"];
 
     /// <summary>The titles of sections. All other texts of a response have hashes of their own, and the description of a hearing is its issuer's.</summary>
-    public EventTexts Texts { get; } = EventTexts.At("section.title", "reason");
+    public EventTexts TextLocations { get; } = EventTexts.AtPaths("section.title", "reason");
 
-    public int SnapshotForm => 5;
+    public int SnapshotFormatVersion => 5;
 
     public Consultation With(Consultation state, ConsultationEvent change) => state.With(change);
 
@@ -98,7 +98,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             SubmissionChanged => $"changed how the response to {id} was sent and received",
             OutcomeRecorded => $"recorded the outcome of the response to {id}",
             ResponseRedacted redacted =>
-                $"erased texts of the response to {id}: {redacted.Part.Word()}{(redacted.Number is { } number ? $" {number}" : "")}",
+                $"erased texts of the response to {id}: {redacted.Part.LowerCaseName()}{(redacted.Number is { } number ? $" {number}" : "")}",
             TextReplaced replaced =>
                 $"chose another text than that of {replaced.Of} in section {replaced.Section} of the response to {id}",
             ReplacementSeen seen =>
@@ -106,10 +106,10 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<ConsultationEvent> ErasedAgain(RepeatedErasure<Consultation, ConsultationEvent> erased)
+    public IEnumerable<ConsultationEvent> RepeatedErasureEvents(RepeatedErasure<Consultation, ConsultationEvent> erased)
     {
         var recorded = erased.History.SelectMany(it => RecordedText.In(it.Change, titleHash: null));
-        var texts = recorded.Where(it => it.Part is not null).IntersectBy(erased.Hashes, it => it.Hash).ToArray();
+        var texts = recorded.Where(it => it.Part is not null).IntersectBy(erased.ErasedTextHashes, it => it.Hash).ToArray();
         foreach (var text in texts)
         {
             yield return new ResponseRedacted(
@@ -122,7 +122,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             );
         }
 
-        var titles = erased.Hashes.RemoveAll(hash => texts.Any(it => it.Hash == hash));
+        var titles = erased.ErasedTextHashes.RemoveAll(hash => texts.Any(it => it.Hash == hash));
         if (!titles.IsEmpty)
         {
             yield return new ResponseRedacted(
@@ -136,7 +136,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         }
     }
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Consultation, ConsultationEvent> happened)
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Consultation, ConsultationEvent> happened)
     {
         var after = happened.After;
         return happened.Change switch
@@ -165,7 +165,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
 
     /// <summary>Hides verdicts, which can be secret until all centres have answered. The response shows them to callers who may see them.</summary>
     /// <remarks>The headline of an op-ed stays in its events when it is erased, so it is never shown.</remarks>
-    public ConsultationEvent Shown(ConsultationEvent change) =>
+    public ConsultationEvent WithoutSensitiveFields(ConsultationEvent change) =>
         change switch
         {
             VerdictGiven { Verdict: var verdict } => new VerdictGiven(
@@ -191,7 +191,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             _ => change,
         };
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Consultation, ConsultationEvent> happened) =>
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Consultation, ConsultationEvent> happened) =>
         [
             .. Row(happened),
             .. Parties(happened),
@@ -219,7 +219,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
 
     public bool HasOutbox => true;
 
-    public string? MessageFor(Consultation before, Consultation after) => SubmissionOutbox.MessageFor(before, after);
+    public string? OutboxMessageFor(Consultation before, Consultation after) => SubmissionOutbox.MessageFor(before, after);
 
     private static string WordOf(SignOffOutcome outcome) =>
         outcome switch
@@ -265,8 +265,8 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
                 Statement.Of(
                     $"""
                     INSERT INTO consultation_row (id, revision, state, owner, profile, deadline, rule, response, kind, ready_by, registered, changed)
-                    VALUES ({applied.Id}, {after.Revision}, {after.State.Word()}, {after.Owner.Value}, {profile}, {after.Deadline},
-                      {rule}, {after.Response.State.Word()}, {after.Profile.Kind.Word()}, {after.ReadyBy}, {applied.At}, {applied.At})
+                    VALUES ({applied.Id}, {after.Revision}, {after.State.LowerCaseName()}, {after.Owner.Value}, {profile}, {after.Deadline},
+                      {rule}, {after.Response.State.LowerCaseName()}, {after.Profile.Kind.LowerCaseName()}, {after.ReadyBy}, {applied.At}, {applied.At})
                     ON CONFLICT (id) DO UPDATE SET revision = excluded.revision, state = excluded.state, owner = excluded.owner,
                       profile = excluded.profile, deadline = excluded.deadline, rule = excluded.rule, ready_by = excluded.ready_by, changed = excluded.changed
                     """
@@ -283,7 +283,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         [
             Statement.Of(
                 $"""
-                UPDATE consultation_row SET response = {after.Response.State.Word()}, revision = {after.Revision},
+                UPDATE consultation_row SET response = {after.Response.State.LowerCaseName()}, revision = {after.Revision},
                   changed = CASE WHEN revision = {after.Revision} THEN changed ELSE {applied.At} END
                 WHERE id = {applied.Id}
                 """
@@ -316,7 +316,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     ) =>
         consultation.State == ConsultationState.Unknown
             ? []
-            : [.. consultation.Parties.Select(it => (it.Value, consultation.State.Word(), consultation.Deadline))];
+            : [.. consultation.Parties.Select(it => (it.Value, consultation.State.LowerCaseName(), consultation.Deadline))];
 
     /// <summary>The centres that are not asked any more.</summary>
     private static ImmutableArray<Statement> Declined(AppliedEvent<Consultation, ConsultationEvent> happened) =>

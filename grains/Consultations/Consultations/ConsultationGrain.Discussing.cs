@@ -56,10 +56,10 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var outcome = await OptimisticWrite.Retry(async () =>
+        var outcome = await OptimisticWrite.RetryWhileOutdated(async () =>
         {
             var accepted = await MergeAndAccept(command, id, version, confirmed, cancellation);
-            return accepted.OutdatedIf(ConsultationRefusals.WrittenMeanwhile);
+            return accepted.OutdatedIfRefusedWith(ConsultationRefusals.WrittenMeanwhile);
         });
         return await AmendmentViewOf(outcome, _ => id, cancellation);
     }
@@ -73,7 +73,7 @@ internal sealed partial class ConsultationGrain
     )
     {
         var authors = await discussion.AuthorsOfAmendment(Id, id, cancellation);
-        var before = Journal.Durable.State;
+        var before = Journal.DurableState.State;
         var mayDecide = before.Response.CannotDecide(Work(before, command), id) is null;
         var open = mayDecide ? before.Response.OpenAmendments.First(it => it.Id == id) : null;
         var carried = open is null
@@ -127,7 +127,7 @@ internal sealed partial class ConsultationGrain
             return ConsultationRefusals.NoSectionVersion;
         }
 
-        var renewal = await discussion.Renewal(Id, Journal.Durable.State.Response, old, version, cancellation);
+        var renewal = await discussion.Renewal(Id, Journal.DurableState.State.Response, old, version, cancellation);
         var stored = WrittenText.Salted(renewal?.Text ?? "");
         OpenAmendment? renewed = renewal is { } range
             ? new(0, old.Section, basedOn, range.From, range.To, stored.Hash)
@@ -171,7 +171,7 @@ internal sealed partial class ConsultationGrain
             return hidden;
         }
 
-        var amendment = await discussion.Show(Id, Journal.Durable.State.Response, id, cancellation);
+        var amendment = await discussion.Show(Id, Journal.DurableState.State.Response, id, cancellation);
         return amendment is null ? ConsultationRefusals.NoAmendment : amendment;
     }
 
@@ -266,7 +266,7 @@ internal sealed partial class ConsultationGrain
             return hidden;
         }
 
-        var consultation = Journal.Durable.State;
+        var consultation = Journal.DurableState.State;
         var unanswered = await discussion.Unanswered(Id, consultation.Response, organisation, cancellation);
         var sections = unanswered.RemoveAll(section => !consultation.Response.IsPart(section));
         return new ResponseSteps(ResponseTasks.Of(consultation, organisation, !sections.IsEmpty, Clock.Now()), sections)

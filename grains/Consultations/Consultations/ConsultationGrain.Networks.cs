@@ -21,7 +21,7 @@ internal sealed partial class ConsultationGrain
             Record(
                 command,
                 it => it.RemoveNetwork(removal.Network, reason.Hash),
-                AppendExtras.Silent with
+                AppendExtras.SkipIfNoEvents with
                 {
                     Texts = [reason],
                 },
@@ -34,7 +34,7 @@ internal sealed partial class ConsultationGrain
         var outcome = await Record(
             command,
             it => it.AcknowledgeRemoval(command.By, network, Journal.Stream),
-            AppendExtras.Silent,
+            AppendExtras.SkipIfNoEvents,
             cancellation
         );
         return outcome.Refusal;

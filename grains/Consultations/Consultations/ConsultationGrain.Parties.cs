@@ -23,7 +23,7 @@ internal sealed partial class ConsultationGrain
 
         var missing = await GrainFactory.MemberQueries.Missing([party], cancellation);
         var closed = await GrainFactory.ClosedAmong([party], command.By, cancellation);
-        var lead = Journal.Durable.State.Response.Lead;
+        var lead = Journal.DurableState.State.Response.Lead;
         var leadCentre = await GrainFactory.Centre(lead).Get(cancellation);
         var isSuccessor = leadCentre.Value?.Closing?.Successor == party;
         NewPartyContext context = new(Exists: missing.IsEmpty, SucceededLead: isSuccessor ? lead : null);
@@ -37,7 +37,7 @@ internal sealed partial class ConsultationGrain
 
     public async Task<Refusal?> Leave(Command command, OrganisationId party, CancellationToken cancellation)
     {
-        var authors = await ResponseAuthors.Read(readModel, Id, Journal.Durable.State.Response, cancellation);
+        var authors = await ResponseAuthors.Read(readModel, Id, Journal.DurableState.State.Response, cancellation);
         var outcome = await Record(
             command,
             it => it.RemoveParty(command.By, party, authors),
@@ -49,7 +49,7 @@ internal sealed partial class ConsultationGrain
 
     public async Task<ImmutableArray<OrganisationId>> RemovableParties(Caller by, CancellationToken cancellation)
     {
-        var response = Journal.Durable.State.Response;
+        var response = Journal.DurableState.State.Response;
         var refusal = CannotReadResponse(by) ?? response.CannotChangeParties(by);
         if (refusal is not null)
         {
@@ -69,7 +69,7 @@ internal sealed partial class ConsultationGrain
 
         var isOfCentre =
             by.Organisation is { } own && (await GrainFactory.CentreQueries.Missing([own], cancellation)).IsEmpty;
-        return Journal.Durable.State.Response.LeadShownTo(by, isOfCentre);
+        return Journal.DurableState.State.Response.LeadShownTo(by, isOfCentre);
     }
 
     public async Task<Outcome<ResponseView>> HandOver(
@@ -98,8 +98,8 @@ internal sealed partial class ConsultationGrain
 
     public Task InheritLead(OrganisationId closed, OrganisationId successor, CancellationToken cancellation)
     {
-        Command command = new(Caller.System, $"{Id}:inherit:{closed}@{Journal.Durable.Version}", "");
-        return Record(command, it => it.Response.InheritLead(closed, successor), AppendExtras.Silent, cancellation);
+        Command command = new(Caller.System, $"{Id}:inherit:{closed}@{Journal.DurableState.Version}", "");
+        return Record(command, it => it.Response.InheritLead(closed, successor), AppendExtras.SkipIfNoEvents, cancellation);
     }
 
     public Task<Outcome<ResponseView>> SeePartyChanges(

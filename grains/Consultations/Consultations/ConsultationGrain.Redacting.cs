@@ -20,7 +20,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var response = Journal.Durable.State.Response;
+        var response = Journal.DurableState.State.Response;
         var refusal = CannotReadResponse(command.By) ?? response.CannotRedact(command.By);
         if (refusal is not null)
         {

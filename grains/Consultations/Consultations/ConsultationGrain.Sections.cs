@@ -78,7 +78,7 @@ internal sealed partial class ConsultationGrain
             return refusal;
         }
 
-        return await View(Journal.Durable.State.Response.Sections[number - 1], cancellation);
+        return await View(Journal.DurableState.State.Response.Sections[number - 1], cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<SectionVersion>>> SectionVersions(
@@ -95,7 +95,7 @@ internal sealed partial class ConsultationGrain
             return refusal;
         }
 
-        var redacted = Journal.Durable.State.Response.Redacted;
+        var redacted = Journal.DurableState.State.Response.Redacted;
         return await SectionHistory.Versions(readModel, Id, number, after, limit, redacted, cancellation);
     }
 
@@ -130,7 +130,7 @@ internal sealed partial class ConsultationGrain
             return refusal;
         }
 
-        var last = to ?? Journal.Durable.State.Response.Sections[number - 1].Version;
+        var last = to ?? Journal.DurableState.State.Response.Sections[number - 1].Version;
         var first = from ?? Math.Max(1, last - 1);
         var before = await SectionHistory.At(readModel, Id, number, first, cancellation);
         var after = await SectionHistory.At(readModel, Id, number, last, cancellation);
@@ -155,7 +155,7 @@ internal sealed partial class ConsultationGrain
             return hidden;
         }
 
-        var response = Journal.Durable.State.Response;
+        var response = Journal.DurableState.State.Response;
         if (response.VerdictShownTo(by, centre) is not { } given)
         {
             return ConsultationRefusals.NoVerdictGiven;
@@ -208,7 +208,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var current = Journal.Durable.State.Response.Sections[number - 1];
+        var current = Journal.DurableState.State.Response.Sections[number - 1];
         var before = await SectionHistory.At(readModel, Id, number, basedOn, cancellation);
         if (before is null)
         {
@@ -223,6 +223,6 @@ internal sealed partial class ConsultationGrain
     private async Task<SectionView> View(Section section, CancellationToken cancellation) =>
         new(section.Summary, await texts.Body(section.Stored, cancellation))
         {
-            PartyChanges = Journal.Durable.State.Response.PartyChanges,
+            PartyChanges = Journal.DurableState.State.Response.PartyChanges,
         };
 }

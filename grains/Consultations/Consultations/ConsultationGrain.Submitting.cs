@@ -24,7 +24,7 @@ internal sealed partial class ConsultationGrain
             return hidden;
         }
 
-        var response = Journal.Durable.State.Response;
+        var response = Journal.DurableState.State.Response;
         var page = response
             .Shown(by)
             .Index()
@@ -32,7 +32,7 @@ internal sealed partial class ConsultationGrain
             .Where(one => confirmed is null || response.Confirmed.Contains(one.Item.Finding.Id) == confirmed)
             .Take(limit);
         return await FindingViews(
-            Journal.Durable.State,
+            Journal.DurableState.State,
             by,
             [.. page.Select(one => (one.Index + 1, one.Item))],
             cancellation
@@ -47,7 +47,7 @@ internal sealed partial class ConsultationGrain
     )
     {
         var coordinates = await Coordinates(by, cancellation);
-        var state = Journal.Durable.State;
+        var state = Journal.DurableState.State;
         var accessRefusal = state.Response.IsBegun
             ? CannotReadResponse(by)
             : CannotRead(by) ?? state.ForOwner(by, coordinates);
@@ -107,7 +107,7 @@ internal sealed partial class ConsultationGrain
 
     public async Task<Outcome<ResponseFile>> Export(Caller by, ResponseFormat format, CancellationToken cancellation)
     {
-        var consultation = Journal.Durable.State;
+        var consultation = Journal.DurableState.State;
         return consultation.Response.Submission is null && CannotReadResponse(by) is { } hidden
             ? hidden
             : await files.Current(consultation, format, cancellation);
@@ -124,7 +124,7 @@ internal sealed partial class ConsultationGrain
             return backdated;
         }
 
-        var outcome = await OptimisticWrite.Retry(RenderAndRecord);
+        var outcome = await OptimisticWrite.RetryWhileOutdated(RenderAndRecord);
         if (outcome.Succeeded)
         {
             await outbox.DispatchSoon(Id, Journal, cancellation);
@@ -134,7 +134,7 @@ internal sealed partial class ConsultationGrain
 
         async Task<WriteAttempt<Versioned<Consultation>>> RenderAndRecord()
         {
-            var before = Journal.Durable.State;
+            var before = Journal.DurableState.State;
             var at = submission.At?.ToUniversalTime() ?? Clock.Now();
             var sent = before.CannotSubmit(command.By, submission, Clock.Now()) is null
                 ? await Render(before, submission, at, cancellation)
@@ -145,7 +145,7 @@ internal sealed partial class ConsultationGrain
                 sent is null ? AppendExtras.None : Storing(sent.Stored),
                 cancellation
             );
-            return recorded.OutdatedIf(ConsultationRefusals.ChangedMeanwhile);
+            return recorded.OutdatedIfRefusedWith(ConsultationRefusals.ChangedMeanwhile);
         }
     }
 
@@ -160,7 +160,7 @@ internal sealed partial class ConsultationGrain
     /// <summary>A restore has deleted a file again that was discarded after the backup.</summary>
     public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)
     {
-        var state = Journal.Durable.State;
+        var state = Journal.DurableState.State;
         if (state.Response.FixedFile is not null && await files.Submitted(state, cancellation) is null)
         {
             await DiscardFile(command, cancellation);
@@ -169,8 +169,8 @@ internal sealed partial class ConsultationGrain
 
     public async Task<Outcome<SubmissionView>> Submission(Caller by, CancellationToken cancellation)
     {
-        await Journal.Settled(cancellation);
-        var state = Journal.Durable.State;
+        await Journal.WaitUntilSettled(cancellation);
+        var state = Journal.DurableState.State;
         return CannotReadSubmission(by) is { } refusal
             ? refusal
             : await views.View(Id, state, state.SubmissionReader(by), cancellation);
@@ -183,7 +183,7 @@ internal sealed partial class ConsultationGrain
             return refusal;
         }
 
-        var file = await files.Submitted(Journal.Durable.State, cancellation);
+        var file = await files.Submitted(Journal.DurableState.State, cancellation);
         return file is null ? ConsultationRefusals.FileRedacted : file;
     }
 
@@ -226,11 +226,11 @@ internal sealed partial class ConsultationGrain
         async Task<ErasurePlan<ConsultationEvent>> Plan(Consultation before, ImmutableArray<ConsultationEvent> events)
         {
             var ever = await Journal
-                .History(cancellation)
+                .ReadHistory(cancellation)
                 .SelectMany(it => it.After.Response.FinalFile?.Texts() ?? [])
                 .ToListAsync(cancellation);
             var replaced = ever.Except(before.With(events).Response.Submission!.Texts());
-            return new(Decision.AlreadySo, extras with { Personal = ErasedTexts.Delete(Journal.Stream, replaced) });
+            return new(Decision.AlreadySo, extras with { ExtraStatements = ErasedTexts.Delete(Journal.Stream, replaced) });
         }
     }
 
@@ -280,7 +280,7 @@ internal sealed partial class ConsultationGrain
 
     private Refusal? CannotReadSubmission(Caller by)
     {
-        var state = Journal.Durable.State;
+        var state = Journal.DurableState.State;
         return CannotRead(state.SubmissionReader(by)) ?? state.CannotReadSubmission(by);
     }
 
@@ -348,7 +348,7 @@ internal sealed partial class ConsultationGrain
         [
             .. from finding in found.Take(ResponseFindings.MaxPerText)
             let id = ResponseFindings.IdOf(finding)
-            where !Journal.Durable.State.Response.Confirmed.Contains(id)
+            where !Journal.DurableState.State.Response.Confirmed.Contains(id)
             let part = ResponseFindings.PartOf(finding, section?.Title)
             select new FindingView(Number: 0, id, finding.Kind, section?.Number, party, part, IsConfirmed: false)
             {

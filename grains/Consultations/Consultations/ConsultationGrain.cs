@@ -28,7 +28,7 @@ internal sealed partial class ConsultationGrain(
 {
     private ConsultationId Id => new(IdText);
 
-    protected override DateTimeOffset? NextDue => Journal.Durable.State.NextDue;
+    protected override DateTimeOffset? NextDue => Journal.DurableState.State.NextDue;
 
     public async Task<Outcome<ConsultationView>> Discover(
         Command command,
@@ -50,7 +50,7 @@ internal sealed partial class ConsultationGrain(
 
     public async Task<Outcome<ConsultationView>> Get(Caller by, CancellationToken cancellation)
     {
-        if (await Current(cancellation) is not { } current || current.State.IsHiddenFrom(by))
+        if (await LoadCurrent(cancellation) is not { } current || current.State.IsHiddenFrom(by))
         {
             return ConsultationRefusals.NotFound;
         }
@@ -125,7 +125,7 @@ internal sealed partial class ConsultationGrain(
             written.Add(await PrepareSection(i + 1, section, command.By, cancellation));
         }
 
-        var accessRefusal = CannotRead(command.By) ?? Journal.Durable.State.ForOwner(command.By, coordinates);
+        var accessRefusal = CannotRead(command.By) ?? Journal.DurableState.State.ForOwner(command.By, coordinates);
         var refusal = written.FirstOrDefault(it => it.Refusal is not null).Refusal ?? accessRefusal;
         if (refusal is not null)
         {
@@ -151,7 +151,7 @@ internal sealed partial class ConsultationGrain(
     }
 
     public async Task<Outcome<ResponseView>> Response(Caller by, CancellationToken cancellation) =>
-        CannotReadResponse(by) is { } hidden ? hidden : await views.View(Id, Journal.Durable, by, cancellation);
+        CannotReadResponse(by) is { } hidden ? hidden : await views.View(Id, Journal.DurableState, by, cancellation);
 
     public Task<Outcome<ResponseView>> Freeze(Command command, CancellationToken cancellation) =>
         RecordResponse(command, it => it.Response.Freeze(Work(it, command)), AppendExtras.None, cancellation);
@@ -178,7 +178,7 @@ internal sealed partial class ConsultationGrain(
         RecordResponse(command, it => it.Response.EndSigning(Work(it, command)), AppendExtras.None, cancellation);
 
     public Task<Outcome<ResponseView>> Reopen(Command command, string reason, CancellationToken cancellation) =>
-        Journal.Durable.State.Response.FixedFile is null
+        Journal.DurableState.State.Response.FixedFile is null
             ? RecordWithReason(
                 command,
                 reason,
@@ -200,14 +200,14 @@ internal sealed partial class ConsultationGrain(
         var (words, stored, invalid) = ResponseTexts.Words(verdict.Text);
         var refusal = invalid
             ?? CannotRead(command.By)
-            ?? Journal.Durable.State.CheckVerdictRequest(command.By, verdict, Clock.GetUtcNow());
+            ?? Journal.DurableState.State.CheckVerdictRequest(command.By, verdict, Clock.GetUtcNow());
         if (refusal is not null)
         {
             return refusal;
         }
 
         // Stored texts are salted. An unchanged statement keeps its hash, so that a repeated verdict changes nothing.
-        var before = Journal.Durable.State.Response.Verdicts.FirstOrDefault(it => it.Centre == centre)?.TextHash;
+        var before = Journal.DurableState.State.Response.Verdicts.FirstOrDefault(it => it.Centre == centre)?.TextHash;
         if (words is not null && before is not null && await texts.Body(before, cancellation) == words)
         {
             stored = [];
@@ -245,18 +245,18 @@ internal sealed partial class ConsultationGrain(
     protected override Task HandleDue(CancellationToken cancellation)
     {
         // The outcome follows from the state alone, so a call that comes too early leaves no trace.
-        Command command = new(Caller.System, $"{Id}:due@{Journal.Durable.Version}", "");
-        return Record(command, it => it.Due(Clock.Now()), AppendExtras.Silent, cancellation);
+        Command command = new(Caller.System, $"{Id}:due@{Journal.DurableState.Version}", "");
+        return Record(command, it => it.Due(Clock.Now()), AppendExtras.SkipIfNoEvents, cancellation);
     }
 
-    protected override Task<Outcome<Versioned<Consultation>>> Append(
+    protected override Task<Outcome<Versioned<Consultation>>> AppendDecision(
         Command command,
         Func<Consultation, Decision<ConsultationEvent>> decide,
         AppendExtras extras,
         CancellationToken cancellation
     )
     {
-        return base.Append(command, Decide, extras, cancellation);
+        return base.AppendDecision(command, Decide, extras, cancellation);
 
         Decision<ConsultationEvent> Decide(Consultation state) =>
             state.IsHiddenFrom(command.By)
@@ -264,10 +264,10 @@ internal sealed partial class ConsultationGrain(
                 : state.DiscardingOutdatedFile(decide(state), Journal.Stream, Clock.Now());
     }
 
-    protected override void WhenRecorded(AppendExtras extras)
+    protected override void OnRecorded(AppendExtras extras)
     {
         texts.Keep(extras.Texts);
-        base.WhenRecorded(extras);
+        base.OnRecorded(extras);
     }
 
     private Task<Outcome<ResponseView>> RecordWithReason(
@@ -319,19 +319,19 @@ internal sealed partial class ConsultationGrain(
 
     /// <summary>True if the caller edits for a centre that coordinates the national network. The owner needs no such right, so it is not looked up.</summary>
     private async Task<bool> Coordinates(Caller by, CancellationToken cancellation) =>
-        Journal.Durable.State is { Response.IsBegun: false } consultation
+        Journal.DurableState.State is { Response.IsBegun: false } consultation
         && consultation.ForOwner(by) is not null
         && await GrainFactory.MayEditForAll(by, cancellation);
 
     /// <summary>True for a new network in which the caller cannot publish.</summary>
     private async Task<bool> IsForeign(NetworkId? network, Caller by, CancellationToken cancellation)
     {
-        if (network is not { } named || named == Journal.Durable.State.Profile.Network)
+        if (network is not { } named || named == Journal.DurableState.State.Profile.Network)
         {
             return false;
         }
 
-        var poster = by.Organisation ?? Journal.Durable.State.Owner;
+        var poster = by.Organisation ?? Journal.DurableState.State.Owner;
         return !await GrainFactory.MayName(by, poster, [named], cancellation);
     }
 
@@ -346,13 +346,13 @@ internal sealed partial class ConsultationGrain(
         return [.. notLeading.Union(unknown)];
     }
 
-    private Refusal? CannotReadResponse(Caller by) => CannotRead(by) ?? Journal.Durable.State.Response.CannotRead(by);
+    private Refusal? CannotReadResponse(Caller by) => CannotRead(by) ?? Journal.DurableState.State.Response.CannotRead(by);
 
     private Refusal? CannotRead(Caller by)
     {
-        ForgetIfUnknown();
-        return !Exists || Journal.Durable.State.IsHiddenFrom(by) ? ConsultationRefusals.NotFound : null;
+        DeactivateSoonIfUnknown();
+        return !Exists || Journal.DurableState.State.IsHiddenFrom(by) ? ConsultationRefusals.NotFound : null;
     }
 
-    private Refusal? CheckSectionExists(int number) => Journal.Durable.State.Response.CheckSectionExists(number);
+    private Refusal? CheckSectionExists(int number) => Journal.DurableState.State.Response.CheckSectionExists(number);
 }

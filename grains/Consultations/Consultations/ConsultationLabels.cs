@@ -32,14 +32,14 @@ internal static class ConsultationLabels
         var kinds = Enum.GetValues<JointTextKind>().Where(it => selection.Kinds.Contains(SelectionRules.NameOf(it)));
         where.Add(
             selection.Kinds.IsEmpty
-                ? $"c.kind <> {where.Value(JointTextKind.OpEd.Word())}"
-                : new Criterion(Criterion.OfKind, [.. kinds.Select(it => it.Word())]).In("c.kind", where)
+                ? $"c.kind <> {where.AddParameter(JointTextKind.OpEd.LowerCaseName())}"
+                : new Criterion(Criterion.OfKind, [.. kinds.Select(it => it.LowerCaseName())]).In("c.kind", where)
         );
         foreach (
             var criterion in Criterion.NamedBy(selection).Where(it => it.Kind is Criterion.Network or Criterion.Topic)
         )
         {
-            var matches = $"l.kind = {where.Value(criterion.Kind)} AND {criterion.In("l.value", where)}";
+            var matches = $"l.kind = {where.AddParameter(criterion.Kind)} AND {criterion.In("l.value", where)}";
             where.Add($"EXISTS (SELECT 1 FROM consultation_label l WHERE l.consultation = c.id AND {matches})");
         }
     }

@@ -46,7 +46,7 @@ internal sealed class ConsultationQueries(
                 ? ("consultation_party p JOIN consultation_row c ON c.id = p.consultation", "p", "p.consultation")
                 : ("consultation_row c", "c", "c.id");
         Conditions where = new(
-            ($"{table}.state =", state?.Word()),
+            ($"{table}.state =", state?.LowerCaseName()),
             ($"{table}.deadline >=", selection.From),
             ($"{table}.deadline <", selection.To)
         );
@@ -62,11 +62,11 @@ internal sealed class ConsultationQueries(
             where.Add(VisibleTo(by, where));
         }
 
-        where.When($"({table}.deadline, {id}) <", before?.Deadline, before?.Id.Value);
+        where.AddIfGiven($"({table}.deadline, {id}) <", before?.Deadline, before?.Id.Value);
 
         return readModel.Query(
-            where.Of(
-                $"SELECT {Columns} FROM {from} WHERE {where} ORDER BY {table}.deadline DESC, {id} DESC LIMIT {where.Value((long)limit)}"
+            where.ToStatement(
+                $"SELECT {Columns} FROM {from} WHERE {where} ORDER BY {table}.deadline DESC, {id} DESC LIMIT {where.AddParameter((long)limit)}"
             ),
             View,
             cancellation
@@ -132,11 +132,11 @@ internal sealed class ConsultationQueries(
     /// <summary>The condition for those that are not <see cref="Consultation.IsHiddenFrom"/> the caller.</summary>
     private static string VisibleTo(Caller by, Conditions where)
     {
-        var visible = $"c.kind <> {where.Value(JointTextKind.OpEd.Word())} OR c.response = 'submitted'";
+        var visible = $"c.kind <> {where.AddParameter(JointTextKind.OpEd.LowerCaseName())} OR c.response = 'submitted'";
         if (by.Organisation is { } own && by.MayReadFor(own))
         {
             visible +=
-                $" OR EXISTS (SELECT 1 FROM consultation_party o WHERE o.consultation = c.id AND o.centre = {where.Value(own.Value)})";
+                $" OR EXISTS (SELECT 1 FROM consultation_party o WHERE o.consultation = c.id AND o.centre = {where.AddParameter(own.Value)})";
         }
 
         return $"({visible})";
@@ -151,7 +151,7 @@ internal sealed class ConsultationQueries(
             Id: new ConsultationId(row.Text("id")),
             Revision: (int)row.Long("revision"),
             Version: 0,
-            State: row.Value<ConsultationState>("state"),
+            State: row.ReadEnum<ConsultationState>("state"),
             Owner: new(row.Text("owner")),
             Profile: profile,
             Deadline: deadline,

@@ -245,7 +245,7 @@ internal static class ConsultationRefusals
     public static Refusal NotTheNextSection(int next) => new(
         RefusalKind.Conflict, "section.not_next", $"Sections are numbered from 1 without gaps. The next one has the number {next}.");
 
-    public static Refusal Stale(int revision) => CommonRefusals.Stale(revision);
+    public static Refusal Stale(int revision) => CommonRefusals.StaleVersion(revision);
 
     public static Refusal NotRead(string sections) => new(
         RefusalKind.Invalid, "verdict.not_read", $"Send in `read` the hash of each section that you sign. Missing: {sections}.");

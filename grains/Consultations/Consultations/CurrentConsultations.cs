@@ -34,15 +34,15 @@ internal sealed class CurrentConsultations(IReadModel readModel, ISearchIndex se
     private Statement Query(Selection selection, ConsultationCursor? after)
     {
         Conditions where = new(
-            ("c.kind <>", JointTextKind.OpEd.Word()),
+            ("c.kind <>", JointTextKind.OpEd.LowerCaseName()),
             ("c.deadline >=", selection.From),
             ("c.deadline <", selection.To)
         );
         where.Add("c.state IN ('discovered', 'open')");
-        where.When("c.ready_by >=", clock.GetUtcNow()); // one that was imported after its deadline never closes by itself
-        where.When("(c.deadline, c.id) >", after?.Deadline, after?.Id.Value);
+        where.AddIfGiven("c.ready_by >=", clock.GetUtcNow()); // one that was imported after its deadline never closes by itself
+        where.AddIfGiven("(c.deadline, c.id) >", after?.Deadline, after?.Id.Value);
         ConsultationLabels.Select(selection, where);
-        return where.Of(
+        return where.ToStatement(
             $"""
             SELECT {ConsultationQueries.Columns}, c.registered AS registered, c.changed AS changed
             FROM consultation_row c WHERE {where} ORDER BY c.deadline, c.id

@@ -72,7 +72,7 @@ internal sealed partial record JointResponse
 
                 return reviewed
                     .BeginSigning(new WorkContext(by, now, Planning.Unlimited, NotOpen: null))
-                    .Unless(reviewed.IsTextReviewed ? null : ConsultationRefusals.FindingsOpen);
+                    .UnlessRefused(reviewed.IsTextReviewed ? null : ConsultationRefusals.FindingsOpen);
             });
 
     public ImmutableArray<ConsultationEvent> LapseOnHeadline() =>

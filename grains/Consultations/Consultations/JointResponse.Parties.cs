@@ -107,7 +107,7 @@ internal sealed partial record JointResponse
             _ => new LeadChanged(lead, work.By.Organisation),
         };
         return decision
-            .Unless(isCentre ? null : ConsultationRefusals.NotCentres($"{lead}"))
+            .UnlessRefused(isCentre ? null : ConsultationRefusals.NotCentres($"{lead}"))
             .UnlessClosed(work.ClosedCentres, _ => [lead]);
     }
 

@@ -48,7 +48,7 @@ internal sealed partial record JointResponse
         var reviewed = With(decision.Events);
         return reviewed.IsTextReviewed || step.Events.IsEmpty
             ? decision.Then(_ => StepFrom(reviewed))
-            : decision.Unless(decision.Events.IsEmpty ? ConsultationRefusals.FindingsOpen : null);
+            : decision.UnlessRefused(decision.Events.IsEmpty ? ConsultationRefusals.FindingsOpen : null);
 
         Decision<ConsultationEvent> StepFrom(JointResponse state) =>
             review.Step == LockingStep.Freeze ? state.Freeze(work) : state.BeginSigning(work);

@@ -242,7 +242,7 @@ internal sealed partial record JointResponse
             _ when string.IsNullOrWhiteSpace(reason) => ConsultationRefusals.NoReason,
             _ => new ResponseAbandoned(reasonHash) { TellsParties = !LeftToOperator },
         };
-        return decision.Unless(CommandTextFields.ResponseReason.Check(reason));
+        return decision.UnlessRefused(CommandTextFields.ResponseReason.Check(reason));
     }
 
     public JointResponse With(ConsultationEvent change) =>
@@ -422,8 +422,8 @@ internal sealed partial record JointResponse
     private static Refusal? CheckVersion(Section current, int basedOn) =>
         basedOn switch
         {
-            0 => CommonRefusals.Exists(current.Version),
-            _ when basedOn != current.Version => CommonRefusals.Stale(current.Version),
+            0 => CommonRefusals.AlreadyExists(current.Version),
+            _ when basedOn != current.Version => CommonRefusals.StaleVersion(current.Version),
             _ => null,
         };
 

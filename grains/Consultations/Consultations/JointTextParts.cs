@@ -17,10 +17,10 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
     {
         List<RecordedText> found = [];
         var response = JointResponse.None;
-        await foreach (var (recorded, after) in journal.History(cancellation))
+        await foreach (var (recorded, after) in journal.ReadHistory(cancellation))
         {
             var change = EventJson<ConsultationEvent>.Read(recorded.Type, recorded.Payload);
-            found.AddRange(RecordedText.In(change, EventTexts.HashOf(recorded.Payload)));
+            found.AddRange(RecordedText.In(change, EventTexts.TextsHashOf(recorded.Payload)));
             response = after.Response;
         }
 
@@ -50,7 +50,7 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
 
     private async Task<List<ReadPart>> Read(Caller by, CancellationToken cancellation)
     {
-        var state = journal.Durable.State;
+        var state = journal.DurableState.State;
         List<ReadPart> read = [Description(state.Profile)];
         if (!state.Response.Concerns(by))
         {

@@ -142,10 +142,10 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         CancellationToken cancellation
     )
     {
-        Conditions where = new(("a.consultation =", id.Value), ("a.id >", (long)after), ("a.state =", state?.Word()));
-        var limitParameter = where.Value((long)limit);
+        Conditions where = new(("a.consultation =", id.Value), ("a.id >", (long)after), ("a.state =", state?.LowerCaseName()));
+        var limitParameter = where.AddParameter((long)limit);
         var rows = await readModel.Query(
-            where.Of(
+            where.ToStatement(
                 $"""
                 SELECT a.amendment AS amendment, a.state AS state, a.reason_hash AS reason_hash, j.at AS at, j.person AS person, j.organisation AS organisation
                 FROM response_amendment a JOIN journal j ON j.position = a.seq WHERE {where} ORDER BY a.id LIMIT {limitParameter}
@@ -154,9 +154,9 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             row =>
                 (
                     Amendment: JournalJson.Read<OpenAmendment>(row.Text("amendment")),
-                    State: row.Value<AmendmentState>("state"),
+                    State: row.ReadEnum<AmendmentState>("state"),
                     Reason: row.TextOrNull("reason_hash"),
-                    By: row.Author()
+                    By: row.ReadAuthorship()
                 ),
             cancellation
         );
@@ -206,7 +206,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
                     Thread: (int?)row.LongOrNull("thread"),
                     Stored: row.Text("stored"),
                     Resolved: row.TimeOrNull("resolved"),
-                    By: row.Author()
+                    By: row.ReadAuthorship()
                 ),
             cancellation
         );

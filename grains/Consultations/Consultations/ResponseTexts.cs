@@ -130,7 +130,7 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
     )
     {
         // Gateways render pages again before the command that redacts has returned.
-        _texts.Forget(journal.Durable.State.Response.Redacted);
+        _texts.Forget(journal.DurableState.State.Response.Redacted);
         var texts = await _texts.Read(journal.Stream, stored, cancellation);
         return stored.ToImmutableDictionary(it => it, it => texts.GetValueOrDefault(it)?.Body ?? "");
     }

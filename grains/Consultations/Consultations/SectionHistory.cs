@@ -8,7 +8,7 @@ namespace NetworkBackend.Consultations;
 /// <summary>Reads earlier versions of a section.</summary>
 internal static class SectionHistory
 {
-    private static readonly string eventTexts = EventTexts.Of("j");
+    private static readonly string eventTexts = EventTexts.StoredTextsSql("j");
 
     private static readonly string events = $"""
         SELECT j.type AS type, j.payload AS payload, {eventTexts} AS texts FROM response_section s JOIN journal j ON j.position = s.seq
@@ -48,7 +48,7 @@ internal static class SectionHistory
             row =>
             {
                 var section = JournalJson.Read<Section>(row.Text("section"));
-                var by = row.Author();
+                var by = row.ReadAuthorship();
                 return new SectionVersion(section.Version, section.Hash, by.At, by.Person, by.Organisation)
                 {
                     IsErased = erased.Contains(section.Stored),
@@ -82,6 +82,6 @@ internal static class SectionHistory
         (SectionWritten)
             EventJson<ConsultationEvent>.Read(
                 row.Text("type"),
-                EventTexts.Whole(row.Text("payload"), row.TextOrNull("texts"))
+                EventTexts.WithTexts(row.Text("payload"), row.TextOrNull("texts"))
             );
 }

@@ -48,7 +48,7 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
         ConsultationId id,
         IJournal<Consultation, ConsultationEvent> journal,
         CancellationToken cancellation
-    ) => _dispatcher.DispatchSoon(journal, DeliveryFor(id, journal), e => DeliveryFailed(e, id), cancellation);
+    ) => _dispatcher.DispatchAndWaitBriefly(journal, DeliveryFor(id, journal), e => DeliveryFailed(e, id), cancellation);
 
     /// <summary>Delivers all undelivered messages in the database, whichever activation recorded them. Returns true if none is left.</summary>
     public Task<bool> DispatchAll(
@@ -62,7 +62,7 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
         IJournal<Consultation, ConsultationEvent> journal
     ) =>
         (version, message) =>
-            Deliver(id, journal.Durable.State, version, JournalJson.Read<AnnounceSubmission>(message));
+            Deliver(id, journal.DurableState.State, version, JournalJson.Read<AnnounceSubmission>(message));
 
     private static SourceLabels LabelsOf(Consultation text) =>
         new(text.Profile.Topics, Tags: [], text.Profile.Network is { } network ? [network] : []);

@@ -45,14 +45,14 @@ internal sealed class SubmittedResponses(IReadModel readModel, Selector selector
     private static Statement Query(Selection selection, ResponseCursor? before)
     {
         Conditions where = new(("s.at >=", selection.From), ("s.at <", selection.To));
-        where.When("(s.at, s.consultation) <", before?.Submitted, before?.Id.Value);
+        where.AddIfGiven("(s.at, s.consultation) <", before?.Submitted, before?.Id.Value);
         ConsultationLabels.Select(selection, where);
-        return where.Of(
+        return where.ToStatement(
             $"""
             SELECT c.id AS id, c.profile AS profile, s.at AS at, s.signed AS signed, c.changed AS changed,
               s.with_reservation AS with_reservation
             FROM response_submission s JOIN consultation_row c ON c.id = s.consultation
-            WHERE {where} ORDER BY s.at DESC, s.consultation DESC LIMIT {where.Value(AtOnce)}
+            WHERE {where} ORDER BY s.at DESC, s.consultation DESC LIMIT {where.AddParameter(AtOnce)}
             """
         );
     }

@@ -43,7 +43,7 @@ internal sealed partial class HearingWatch(
     private long? read;
 
     /// <summary>The reminder polls often enough.</summary>
-    protected override TimeSpan? Rest => null;
+    protected override TimeSpan? TimerPeriod => null;
 
     public Task<ImmutableArray<HearingFailure>> Failures(CancellationToken cancellation) =>
         Task.FromResult(fetcher.Failures);

@@ -66,7 +66,7 @@ internal sealed class SeenHearings(IReadModel readModel, IEventStore store, Time
             SELECT c.id AS id, c.profile AS profile, c.ready_by AS ready_by,
               (SELECT COUNT(*) FROM hearing_seen s WHERE s.consultation = c.id) AS followed
             FROM consultation_row c
-            WHERE c.ready_by > {now - latestExtension} AND c.kind <> {JointTextKind.OpEd.Word()}
+            WHERE c.ready_by > {now - latestExtension} AND c.kind <> {JointTextKind.OpEd.LowerCaseName()}
               AND (c.state <> 'closed' OR c.response = 'submitted' OR c.ready_by < {now})
             ORDER BY c.registered, c.id
             """,

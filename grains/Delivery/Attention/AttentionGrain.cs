@@ -146,7 +146,7 @@ internal sealed class AttentionGrain(
             """
         ) with
         {
-            Erases = true,
+            IsErasure = true,
         };
         var forget = MailQueue.Forget(TaskMailer.RecipientOf(organisation, person), TaskMailer.Type);
         await store.Write([remember, forget], clock.Now(), cancellation);
@@ -176,6 +176,6 @@ internal sealed class AttentionGrain(
             $"DELETE FROM attention WHERE person = {person.Value} AND organisation = {organisation.Value}"
         ) with
         {
-            Erases = true,
+            IsErasure = true,
         };
 }

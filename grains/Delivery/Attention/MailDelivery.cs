@@ -154,7 +154,7 @@ internal sealed partial class MailDelivery(
                 return;
             }
 
-            FailurePoint.Reach("before-mail-recorded");
+            FailurePoint.TriggerIfSelected("before-mail-recorded");
             _failures = 0;
             _refusals = 0;
             Trouble = null;

@@ -63,7 +63,7 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
         );
         foreach (var some in erased.Distinct().Chunk(AtOnce))
         {
-            await store.Write([Statements.In("DELETE FROM mail WHERE recipient IN", some)], clock.Now(), cancellation);
+            await store.Write([Statements.WithInList("DELETE FROM mail WHERE recipient IN", some)], clock.Now(), cancellation);
         }
     }
 
@@ -176,7 +176,7 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
         foreach (var some in post.IsOpen ? recipients.Chunk(AtOnce) : [])
         {
             var mails = await readModel.Query(
-                Statements.In("SELECT recipient, at, next FROM mail WHERE recipient IN", some),
+                Statements.WithInList("SELECT recipient, at, next FROM mail WHERE recipient IN", some),
                 row => (Recipient: row.Text("recipient"), Trouble: TroubleIn(row)),
                 cancellation
             );

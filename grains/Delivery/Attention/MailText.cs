@@ -32,7 +32,7 @@ internal sealed class MailText(
     private string Desk => $"{site}/desk/{to.Organisation}";
 
     /// <param name="tasks">At least one task, earliest deadline first.</param>
-    public (string Subject, string Text) Of(IEnumerable<WaitingTask> tasks)
+    public (string Subject, string Text) Compose(IEnumerable<WaitingTask> tasks)
     {
         var sorted = TaskOrder.Sort(tasks);
         var name = NameOf(to.Organisation);

@@ -22,7 +22,7 @@ internal sealed class Mailer(
     private bool _isAsked;
 
     /// <summary>The reminder polls often enough.</summary>
-    protected override TimeSpan? Rest => null;
+    protected override TimeSpan? TimerPeriod => null;
 
     public Task LookNow(CancellationToken cancellation)
     {

@@ -110,7 +110,7 @@ internal sealed partial class TaskMailer(
         var allSenders = senders.Values.SelectMany(it => it);
         var names = await grains.NamesOfAny([recipient.Organisation, .. allSenders], cancellation);
         MailText writer = new(recipient, it => names[it], it => senders[it], post.Site, clock.Now());
-        var (subject, text) = writer.Of(news);
+        var (subject, text) = writer.Compose(news);
 
         // With further tasks it is another message, which mailboxes must not drop as a copy.
         var id = $"{mail.Recipient}/{mail.Type}/{mail.At:O}/{NameColumn.Write(news.Select(it => it.Name))}";

@@ -100,7 +100,7 @@ internal sealed partial class TopicGrain(
                 request.Lease,
                 CancellationToken.None
             );
-            FailurePoint.Reach("before-subscription-recorded");
+            FailurePoint.TriggerIfSelected("before-subscription-recorded");
             if (
                 intent == Intent.Confirmed
                 && request.Subscribes
@@ -194,7 +194,7 @@ internal sealed partial class TopicGrain(
                         to.Failures > 0,
                         CancellationToken.None
                     );
-                    FailurePoint.Reach("before-delivery-recorded");
+                    FailurePoint.TriggerIfSelected("before-delivery-recorded");
                     Notified(topic, delivery.Taken);
                     var result = delivery switch
                     {
@@ -202,7 +202,7 @@ internal sealed partial class TopicGrain(
                         { IsGone: true } => "gone",
                         _ => "failed",
                     };
-                    diagnostics.Called("subscriber", result);
+                    diagnostics.CountOutboundCall("subscriber", result);
                     if (delivery.IsGone)
                     {
                         await subscriptions.Leave(topic, to, CancellationToken.None);

@@ -51,7 +51,7 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
         }
 
         WaitingTask task = new(WaitingTypes.Application, profile.Name) { Network = network.Id };
-        if (row.Value<MembershipState>("state") != MembershipState.Invited)
+        if (row.ReadEnum<MembershipState>("state") != MembershipState.Invited)
         {
             return task;
         }

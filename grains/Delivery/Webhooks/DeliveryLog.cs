@@ -311,10 +311,10 @@ internal sealed class DeliveryLog(
     )
     {
         Conditions where = new(("webhook =", webhook.Value), ("state =", state?.ToString()));
-        where.When("(created, id) <", after?.Created, after?.Id);
+        where.AddIfGiven("(created, id) <", after?.Created, after?.Id);
         return readModel.Query(
-            where.Of(
-                $"SELECT {Columns}, {Turn} FROM webhook_delivery d WHERE {where} ORDER BY created DESC, id DESC LIMIT {where.Value((long)limit)}"
+            where.ToStatement(
+                $"SELECT {Columns}, {Turn} FROM webhook_delivery d WHERE {where} ORDER BY created DESC, id DESC LIMIT {where.AddParameter((long)limit)}"
             ),
             View,
             cancellation
@@ -414,7 +414,7 @@ internal sealed class DeliveryLog(
             Type: row.Text("type"),
             Resource: row.Text("resource"),
             ResourceId: row.Text("resource_id"),
-            State: row.Value<DeliveryState>("state"),
+            State: row.ReadEnum<DeliveryState>("state"),
             Created: row.Time("created"),
             Attempts: (int)row.Long("attempts"),
             Attempted: row.TimeOrNull("attempted"),

@@ -38,7 +38,7 @@ internal sealed partial class DispatcherGrain(
     private readonly HashSet<string> _busy = [];
     private DateTimeOffset _pruned;
 
-    protected override TimeSpan? Rest => TimeSpan.FromSeconds(1);
+    protected override TimeSpan? TimerPeriod => TimeSpan.FromSeconds(1);
 
     /// <summary>Never throws, because the next pass tries again.</summary>
     protected override async Task Poll(CancellationToken cancellation)

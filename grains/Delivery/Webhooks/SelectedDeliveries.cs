@@ -153,7 +153,7 @@ internal sealed class SelectedDeliveries(
     )
     {
         var items = await readModel.Query(
-            Statements.In(
+            Statements.WithInList(
                 "SELECT resource, id, inside FROM webhook_item WHERE webhook = @p0 AND id IN",
                 ids,
                 webhook.Value

@@ -10,15 +10,15 @@ internal sealed class WebhookDefinition : IAggregateDefinition<Webhook, WebhookE
     /// <summary>Subscribes to all types, including future ones.</summary>
     public const string AllTypes = "*";
 
-    public string Name => "webhook";
+    public string GrainTypeName => "webhook";
 
-    public char Prefix => 'w';
+    public char KeyPrefix => 'w';
 
-    public Webhook Empty => Webhook.None;
+    public Webhook InitialState => Webhook.None;
 
     public ImmutableArray<string> Tables { get; } = ["webhook_row", "webhook_type", "webhook_notice"];
 
-    public int SnapshotForm => 1;
+    public int SnapshotFormatVersion => 1;
 
     public Webhook With(Webhook state, WebhookEvent change) => state.With(change);
 
@@ -36,10 +36,10 @@ internal sealed class WebhookDefinition : IAggregateDefinition<Webhook, WebhookE
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Webhook, WebhookEvent> applied) =>
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Webhook, WebhookEvent> applied) =>
         applied.After.Organisation is { } organisation ? [organisation] : [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Webhook, WebhookEvent> applied)
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Webhook, WebhookEvent> applied)
     {
         if (applied.Change is WebhookRemoved)
         {

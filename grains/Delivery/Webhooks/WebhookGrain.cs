@@ -35,7 +35,7 @@ internal sealed partial class WebhookGrain(
     private WebhookId Id => new(IdText);
 
     /// <summary>A removed webhook is treated like one that never existed.</summary>
-    protected override bool Exists => Journal.Durable.State.State != WebhookState.Unknown;
+    protected override bool Exists => Journal.DurableState.State.State != WebhookState.Unknown;
 
     public async Task<Outcome<WebhookView>> Register(
         Command command,
@@ -70,8 +70,8 @@ internal sealed partial class WebhookGrain(
 
     public async Task<Outcome<WebhookView>> Get(Caller by, CancellationToken cancellation)
     {
-        ForgetIfUnknown();
-        var state = Journal.Durable.State;
+        DeactivateSoonIfUnknown();
+        var state = Journal.DurableState.State;
         return state.Hidden(by) is { } hidden ? hidden : await View(cancellation);
     }
 
@@ -81,7 +81,7 @@ internal sealed partial class WebhookGrain(
         CancellationToken cancellation
     )
     {
-        var state = Journal.Durable.State;
+        var state = Journal.DurableState.State;
         var selection = change.Selection ?? state.Settings?.Selection;
         var beginsAnew = selection != state.Settings?.Selection || (change.IsDisabled == false && !state.IsActive);
         ImmutableArray<Statement> alongside =
@@ -100,8 +100,8 @@ internal sealed partial class WebhookGrain(
 
     public async Task<Outcome<DeliveryView>> Test(Caller by, CancellationToken cancellation)
     {
-        ForgetIfUnknown();
-        if (Journal.Durable.State.ForEditors(by) is { } refusal)
+        DeactivateSoonIfUnknown();
+        if (Journal.DurableState.State.ForEditors(by) is { } refusal)
         {
             return refusal;
         }
@@ -120,7 +120,7 @@ internal sealed partial class WebhookGrain(
                 WebhookMessage.TestType,
                 "webhook",
                 Id.Value,
-                Journal.Durable.Version,
+                Journal.DurableState.Version,
                 clock.Now(),
                 false
             );
@@ -180,15 +180,15 @@ internal sealed partial class WebhookGrain(
         CancellationToken cancellation
     )
     {
-        ForgetIfUnknown();
-        if (Journal.Durable.State.Hidden(by) is { } hidden)
+        DeactivateSoonIfUnknown();
+        if (Journal.DurableState.State.Hidden(by) is { } hidden)
         {
             return hidden;
         }
 
         var pause = await PausedUntil(cancellation);
         var page = await deliveries.Page(Id, state, after, limit, cancellation);
-        if (!Journal.Durable.State.IsActive)
+        if (!Journal.DurableState.State.IsActive)
         {
             return page.Select(it => it with { Next = null }).ToImmutableArray();
         }
@@ -237,7 +237,7 @@ internal sealed partial class WebhookGrain(
     private async Task<bool> DeliverSome(int most)
     {
         var health = await deliveries.HealthOf(Id, CancellationToken.None);
-        if (!Journal.Durable.State.IsActive || health?.Rests > clock.Now())
+        if (!Journal.DurableState.State.IsActive || health?.Rests > clock.Now())
         {
             return false;
         }
@@ -280,9 +280,9 @@ internal sealed partial class WebhookGrain(
     private async Task<bool> DeliverOne(DueDelivery delivery, WebhookHealth? before)
     {
         var result = await Call(delivery.What, before is not null);
-        FailurePoint.Reach("before-webhook-recorded");
+        FailurePoint.TriggerIfSelected("before-webhook-recorded");
         Called(Id, delivery.What.Id, result.Error ?? "ok");
-        if (Journal.Durable.State.State == WebhookState.Unknown)
+        if (Journal.DurableState.State.State == WebhookState.Unknown)
         {
             return false; // removed during the request, with its log
         }
@@ -314,7 +314,7 @@ internal sealed partial class WebhookGrain(
         };
         if (code is not null)
         {
-            Command command = new(Caller.System, $"webhook:{Id}:{code}@{Journal.Durable.Version}", "");
+            Command command = new(Caller.System, $"webhook:{Id}:{code}@{Journal.DurableState.Version}", "");
             await Record(command, it => it.Disable(code), AppendExtras.None, CancellationToken.None);
             return false;
         }
@@ -324,7 +324,7 @@ internal sealed partial class WebhookGrain(
 
     private async Task<CallResult> Call(WebhookNotification notification, bool isDoubtful)
     {
-        var state = Journal.Durable.State;
+        var state = Journal.DurableState.State;
         var result = await calls.Post(
             Id,
             state.Settings!.Address,
@@ -334,19 +334,19 @@ internal sealed partial class WebhookGrain(
             isDoubtful,
             CancellationToken.None
         );
-        diagnostics.Called("webhook", result.Error ?? "ok");
+        diagnostics.CountOutboundCall("webhook", result.Error ?? "ok");
         return result;
     }
 
     private async Task<WebhookView> View(CancellationToken cancellation) =>
-        Journal.Durable.State.View(Id, Journal.Durable.Version, null) with
+        Journal.DurableState.State.View(Id, Journal.DurableState.Version, null) with
         {
             PausedUntil = await PausedUntil(cancellation),
         };
 
     /// <summary>Until when deliveries are paused; null if they are not.</summary>
     private async Task<DateTimeOffset?> PausedUntil(CancellationToken cancellation) =>
-        Journal.Durable.State.IsActive
+        Journal.DurableState.State.IsActive
         && await deliveries.HealthOf(Id, cancellation) is { Rests: { } until }
         && until > clock.Now()
             ? until
@@ -354,9 +354,9 @@ internal sealed partial class WebhookGrain(
 
     private Refusal? CannotReplay(Caller by)
     {
-        ForgetIfUnknown();
-        return Journal.Durable.State.ForEditors(by)
-            ?? (Journal.Durable.State.IsActive ? null : WebhookRefusals.Disabled);
+        DeactivateSoonIfUnknown();
+        return Journal.DurableState.State.ForEditors(by)
+            ?? (Journal.DurableState.State.IsActive ? null : WebhookRefusals.Disabled);
     }
 
     private async Task<Outcome<WebhookView>> Record(
@@ -367,11 +367,11 @@ internal sealed partial class WebhookGrain(
         CancellationToken cancellation
     )
     {
-        var outcome = await Record(command, decide, AppendExtras.None with { Personal = alongside }, cancellation);
+        var outcome = await Record(command, decide, AppendExtras.None with { ExtraStatements = alongside }, cancellation);
 
         // A repeated request returns the secret again, unless it is no longer valid.
         var secret =
-            secretOf is not null && Journal.Durable.State.SecretsOf(clock.GetUtcNow()).Contains(secretOf)
+            secretOf is not null && Journal.DurableState.State.SecretsOf(clock.GetUtcNow()).Contains(secretOf)
                 ? secrets.Of(Id, secretOf)
                 : null;
         var pause = outcome.Succeeded ? await PausedUntil(cancellation) : null;

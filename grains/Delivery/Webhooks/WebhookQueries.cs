@@ -26,10 +26,10 @@ internal sealed class WebhookQueries(IReadModel readModel, TimeProvider clock) :
         Conditions where = new(("organisation =", organisation?.Value), ("id >", after));
         var now = clock.Now();
         return await readModel.Query(
-            where.Of(
+            where.ToStatement(
                 $"""
                 SELECT id, version, data, (SELECT h.rests FROM webhook_health h WHERE h.webhook = webhook_row.id AND webhook_row.active) AS rests
-                FROM webhook_row WHERE {where} ORDER BY id LIMIT {where.Value((long)limit)}
+                FROM webhook_row WHERE {where} ORDER BY id LIMIT {where.AddParameter((long)limit)}
                 """
             ),
             row =>

@@ -25,7 +25,7 @@ internal sealed class WebhookRemovals : IRemovals<Webhook, WebhookEvent>
         removal.Kind switch
         {
             Disabled when state.IsActive => new WebhookDisabled(Code: null),
-            Removed => state.Remove(Caller.System) with { Personal = DeliveryLog.Forget(new(context.Id)) },
+            Removed => state.Remove(Caller.System) with { ExtraStatements = DeliveryLog.Forget(new(context.Id)) },
             SecretReplaced => new WebhookRotated(removal.Parts[1], removal.TimeAt(0)),
             _ => Decision.AlreadySo,
         };

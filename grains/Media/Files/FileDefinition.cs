@@ -8,15 +8,15 @@ namespace NetworkBackend.Files;
 /// <summary>Maps a file's events to state and read-model rows. The file itself is in <see cref="FileTables"/>.</summary>
 internal sealed class FileDefinition : IAggregateDefinition<StoredFile, FileEvent>
 {
-    public string Name => "file";
+    public string GrainTypeName => "file";
 
-    public char Prefix => 'd';
+    public char KeyPrefix => 'd';
 
-    public StoredFile Empty => StoredFile.None;
+    public StoredFile InitialState => StoredFile.None;
 
     public ImmutableArray<string> Tables { get; } = ["change"];
 
-    public int SnapshotForm => 1;
+    public int SnapshotFormatVersion => 1;
 
     public StoredFile With(StoredFile state, FileEvent change) => state.With(change);
 
@@ -30,10 +30,10 @@ internal sealed class FileDefinition : IAggregateDefinition<StoredFile, FileEven
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<StoredFile, FileEvent> applied) =>
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<StoredFile, FileEvent> applied) =>
         applied.After.Owner is { } owner ? [owner] : [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<StoredFile, FileEvent> applied) =>
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<StoredFile, FileEvent> applied) =>
         applied.Change is FileRemoved { WasPublic: true }
             ? [PublicChanges.Of("file.removed", "file", applied.Id, applied.Version, applied.At, deleted: true)]
             : [];

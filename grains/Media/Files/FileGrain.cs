@@ -20,9 +20,9 @@ internal sealed class FileGrain(
 {
     private FileId Id => new(IdText);
 
-    private bool IsExternalAndStored => DerivedId.Matches(IdText) && Journal.Durable.State.Owner is not null;
+    private bool IsExternalAndStored => DerivedId.Matches(IdText) && Journal.DurableState.State.Owner is not null;
 
-    protected override bool Exists => Journal.Durable.State is { Owner: not null, IsRemoved: false };
+    protected override bool Exists => Journal.DurableState.State is { Owner: not null, IsRemoved: false };
 
     public async Task<Outcome<FileView>> Store(Command command, FileDraft draft, CancellationToken cancellation)
     {
@@ -39,7 +39,7 @@ internal sealed class FileGrain(
 
         var mayOwn = await GrainFactory.MayOwnMedia(draft.Owner, cancellation);
         var replaced = draft.Replaces is { } old ? await Replaced(old, cancellation) : null;
-        var extras = AppendExtras.None with { Personal = [FileTables.Store(Id, draft, replaced, clock.Now())] };
+        var extras = AppendExtras.None with { ExtraStatements = [FileTables.Store(Id, draft, replaced, clock.Now())] };
         var outcome = await Record(
             command,
             it => it.Store(Id, command.By, draft, mayOwn, replaced),
@@ -60,14 +60,14 @@ internal sealed class FileGrain(
         );
         var isShown = uses.Any(it => it.IsShown);
         var wasPublic = uses.Any(it => it.Audience == PictureAudience.Everybody);
-        var extras = AppendExtras.None with { Personal = FileTables.Erase(Id) };
+        var extras = AppendExtras.None with { ExtraStatements = FileTables.Erase(Id) };
         var outcome = await Record(command, it => it.Remove(command.By, isShown, wasPublic), extras, cancellation);
         return outcome.Select(_ => Id);
     }
 
     public async Task<Outcome<FileView>> See(Caller by, CancellationToken cancellation)
     {
-        if (await Current(cancellation) is not { } current)
+        if (await LoadCurrent(cancellation) is not { } current)
         {
             return FileRefusals.NotFound;
         }
@@ -99,12 +99,12 @@ internal sealed class FileGrain(
     /// <summary>An external id is used once, so that a nightly upload neither doubles a file nor brings it back.</summary>
     private async Task<Outcome<FileView>> StoredBefore(Caller by, CancellationToken cancellation)
     {
-        if (Journal.Durable.State.CheckRepeatedUpload(by) is { } refusal)
+        if (Journal.DurableState.State.CheckRepeatedUpload(by) is { } refusal)
         {
             return refusal;
         }
 
-        var found = await View(Journal.Durable, cancellation);
+        var found = await View(Journal.DurableState, cancellation);
         return found.Succeeded ? found : FileRefusals.Erased;
     }
 
@@ -126,7 +126,7 @@ internal sealed class FileGrain(
                 current.State.Owner!.Value,
                 current.Version,
                 FileTables.Of(row),
-                row.Value<FileReading>("reading")
+                row.ReadEnum<FileReading>("reading")
             ),
             cancellation
         );

@@ -25,7 +25,7 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         CancellationToken cancellation
     ) =>
         readModel.Query(
-            Statements.In(
+            Statements.WithInList(
                 $"SELECT {FileTables.Columns} FROM file f WHERE f.owner = @p0 AND f.id IN",
                 ids.Select(it => it.Value),
                 owner.Value
@@ -92,7 +92,7 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         }
 
         var files = await readModel.Query(
-            Statements.In(
+            Statements.WithInList(
                 $"""
                 SELECT {FileTables.Columns} FROM file f
                 WHERE EXISTS (SELECT 1 FROM file_use u WHERE u.file = f.id AND u.audience = @p0 AND NOT u.shown) AND f.address IN
@@ -111,10 +111,10 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         CancellationToken cancellation
     ) =>
         readModel.Query(
-            Statements.In("SELECT id, reading, authors, title FROM file WHERE id IN", ids.Select(it => it.Value)),
+            Statements.WithInList("SELECT id, reading, authors, title FROM file WHERE id IN", ids.Select(it => it.Value)),
             row => new FileProperties(
                 new(row.Text("id")),
-                row.Value<FileReading>("reading"),
+                row.ReadEnum<FileReading>("reading"),
                 row.Text("authors"),
                 row.Text("title")
             ),
@@ -124,7 +124,7 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
     public async Task<ImmutableArray<string>> Texts(ImmutableArray<FileId> ids, CancellationToken cancellation)
     {
         var rows = await large.Query(
-            Statements.In("SELECT id, body, unsearched FROM file WHERE id IN", ids.Select(it => it.Value)),
+            Statements.WithInList("SELECT id, body, unsearched FROM file WHERE id IN", ids.Select(it => it.Value)),
             row => (Id: new FileId(row.Text("id")), Text: $"{row.Text("body")}\n\n{row.Text("unsearched")}"),
             cancellation
         );

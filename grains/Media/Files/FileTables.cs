@@ -30,7 +30,7 @@ internal static class FileTables
             INSERT INTO file (id, address, number, owner, name, media_type, length, hash, stored, upload, secret, reading, body, terms, unsearched, authors, title)
             VALUES ({id.Value}, {(replaced?.Address ?? id).Value}, {(long)(replaced?.Last ?? 0) + 1},
               {draft.Owner.Value}, {draft.Name}, {draft.MediaType},
-              {draft.Length}, {draft.Hash}, {at}, {draft.Parts.Upload}, {draft.Parts.Secret}, {draft.Text.Reading.Word()}, {draft.Text.Text},
+              {draft.Length}, {draft.Hash}, {at}, {draft.Parts.Upload}, {draft.Parts.Secret}, {draft.Text.Reading.LowerCaseName()}, {draft.Text.Text},
               {SearchTerms.OfFile(draft.Text.Text)}, {draft.Text.Unsearched}, {draft.Text.Authors}, {draft.Text.Title})
             """
         );
@@ -83,7 +83,7 @@ internal static class FileTables
         }
 
         var files = await readModel.Query(
-            Statements.In($"SELECT {Columns} FROM file f WHERE f.id IN", ids.Select(it => it.Value)),
+            Statements.WithInList($"SELECT {Columns} FROM file f WHERE f.id IN", ids.Select(it => it.Value)),
             Of,
             cancellation
         );
@@ -115,7 +115,7 @@ internal static class FileTables
     /// <summary>Erases files that a page showed, except those that it keeps, unless something else shows them or did.</summary>
     public static ImmutableArray<Statement> EraseWith(PageId page, ImmutableArray<FileId> kept) =>
         Erase(
-            Statements.In(
+            Statements.WithInList(
                 """
                 SELECT p.file FROM file_use p WHERE p.kind = 'page' AND p.id = @p0
                   AND NOT EXISTS (SELECT 1 FROM file_use u WHERE u.file = p.file AND NOT (u.kind = 'page' AND u.id = @p0)) AND p.file NOT IN
@@ -131,12 +131,12 @@ internal static class FileTables
             selection with
             {
                 Sql = $"DELETE FROM file_part WHERE upload IN (SELECT upload FROM file WHERE id IN ({selection.Sql}))",
-                Erases = true,
+                IsErasure = true,
             },
             selection with
             {
                 Sql = $"DELETE FROM file WHERE id IN ({selection.Sql})",
-                Erases = true,
+                IsErasure = true,
             },
         ];
 }

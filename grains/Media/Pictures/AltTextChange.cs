@@ -71,7 +71,7 @@ internal sealed class AltTextChange
             var refusal = by.MayEditFor(stored.Owner)
                 ? PictureCaptionFields.All.Check(new PictureCaption(alt))
                 : PictureRefusals.NotAnEditor;
-            decision = decision.Unless(refusal);
+            decision = decision.UnlessRefused(refusal);
         }
 
         return AddStatementsTo(decision, now);
@@ -84,11 +84,11 @@ internal sealed class AltTextChange
         {
             decision = decision with
             {
-                Personal =
+                ExtraStatements =
                 [
-                    .. decision.Personal ?? [],
+                    .. decision.ExtraStatements ?? [],
                     StoredPictures.SetAlt(stored.Picture.Id, alt),
-                    OutboxCall.To(grain, now),
+                    OutboxCall.Enqueue(grain, now),
                 ],
             };
         }

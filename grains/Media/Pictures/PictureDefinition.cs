@@ -8,15 +8,15 @@ namespace NetworkBackend.Pictures;
 /// <summary>Maps a picture's events to state and read-model rows. The image itself is in <see cref="StoredPictures"/>.</summary>
 internal sealed class PictureDefinition : IAggregateDefinition<Picture, PictureEvent>
 {
-    public string Name => "picture";
+    public string GrainTypeName => "picture";
 
-    public char Prefix => 'b';
+    public char KeyPrefix => 'b';
 
-    public Picture Empty => Picture.None;
+    public Picture InitialState => Picture.None;
 
     public ImmutableArray<string> Tables { get; } = ["change", "member_change"];
 
-    public int SnapshotForm => 1;
+    public int SnapshotFormatVersion => 1;
 
     public Picture With(Picture state, PictureEvent change) => state.With(change);
 
@@ -29,10 +29,10 @@ internal sealed class PictureDefinition : IAggregateDefinition<Picture, PictureE
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Picture, PictureEvent> applied) =>
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Picture, PictureEvent> applied) =>
         applied.After.Owner is { } owner ? [owner] : [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Picture, PictureEvent> applied) =>
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Picture, PictureEvent> applied) =>
         applied.Change switch
         {
             PictureDescribed change => Changes(applied, "picture.described", change.Followers, deleted: false),

@@ -54,7 +54,7 @@ internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IS
 
         return decision with
         {
-            Shared = (_, at) =>
+            SharedEvents = (_, at) =>
                 [
                     .. shown.Select(it =>
                         FeedChanges.Shared(it.Feed, new EntryPictureChanged(it.Update), Caller.System, at)

@@ -26,9 +26,9 @@ internal sealed class PictureGrain(
 {
     private PictureId Id => new(IdText);
 
-    private bool IsExternalAndStored => DerivedId.Matches(IdText) && Journal.Durable.State.Owner is not null;
+    private bool IsExternalAndStored => DerivedId.Matches(IdText) && Journal.DurableState.State.Owner is not null;
 
-    protected override bool Exists => Journal.Durable.State is { Owner: not null, IsRemoved: false };
+    protected override bool Exists => Journal.DurableState.State is { Owner: not null, IsRemoved: false };
 
     public async Task<Outcome<PictureView>> Store(
         Command command,
@@ -52,7 +52,7 @@ internal sealed class PictureGrain(
         // A member that cannot publish still has a logo, which its leaders upload.
         var mayOwn = command.By.Role == Role.Leader || await GrainFactory.MayOwnMedia(owner, cancellation);
         var digest = DigestOf(files, caption);
-        var extras = AppendExtras.None with { Personal = StoredPictures.Store(Id, caption, files) };
+        var extras = AppendExtras.None with { ExtraStatements = StoredPictures.Store(Id, caption, files) };
         var outcome = await Record(
             command,
             it => it.Store(command.By, owner, caption, mayOwn, digest),
@@ -72,7 +72,7 @@ internal sealed class PictureGrain(
     {
         var stored = (await Get(cancellation)).Value?.Picture.Caption;
         var followers = await PictureUses.Followers(readModel, Id, isRemoved: false, cancellation);
-        var extras = AppendExtras.None with { Personal = [StoredPictures.Describe(Id, caption)] };
+        var extras = AppendExtras.None with { ExtraStatements = [StoredPictures.Describe(Id, caption)] };
         var outcome = await Record(
             command,
             it => it.Describe(command.By, caption, stored, followers),
@@ -93,7 +93,7 @@ internal sealed class PictureGrain(
             var outcome = await Record(
                 command,
                 it => it.Describe(by, caption, stored: caption, followers),
-                AppendExtras.Silent,
+                AppendExtras.SkipIfNoEvents,
                 cancellation
             );
             if (!outcome.Succeeded)
@@ -108,8 +108,8 @@ internal sealed class PictureGrain(
 
     public async Task<bool> Tell(CancellationToken cancellation)
     {
-        await Journal.Settled(cancellation);
-        var updates = Journal.Durable.State.IsRemoved ? await PictureUses.Updates(readModel, Id, cancellation) : [];
+        await Journal.WaitUntilSettled(cancellation);
+        var updates = Journal.DurableState.State.IsRemoved ? await PictureUses.Updates(readModel, Id, cancellation) : [];
         foreach (var update in updates)
         {
             if (!await GrainFactory.Update(update).ForgetPicture(Id, cancellation))
@@ -128,7 +128,7 @@ internal sealed class PictureGrain(
         // Captions can name the people in the picture. The outbox has them erased also after a crash.
         var extras = AppendExtras.None with
         {
-            Personal = [.. StoredPictures.Erase(Id), OutboxCall.To(this, clock.Now())],
+            ExtraStatements = [.. StoredPictures.Erase(Id), OutboxCall.Enqueue(this, clock.Now())],
         };
         var outcome = await Record(command, it => it.Remove(command.By, followers), extras, cancellation);
         if (outcome.Succeeded)
@@ -146,9 +146,9 @@ internal sealed class PictureGrain(
     }
 
     public async Task<Outcome<PictureView>> Get(CancellationToken cancellation) =>
-        await Current(cancellation) is { } current ? await View(current, cancellation) : PictureRefusals.NotFound;
+        await LoadCurrent(cancellation) is { } current ? await View(current, cancellation) : PictureRefusals.NotFound;
 
-    protected override Task<Outcome<Versioned<Picture>>> Append(
+    protected override Task<Outcome<Versioned<Picture>>> AppendDecision(
         Command command,
         Func<Picture, Decision<PictureEvent>> decide,
         AppendExtras extras,
@@ -204,12 +204,12 @@ internal sealed class PictureGrain(
     /// <summary>An external id is used once, so that a nightly upload neither doubles a picture nor brings it back.</summary>
     private async Task<Outcome<PictureView>> StoredBefore(Caller by, CancellationToken cancellation)
     {
-        if (Journal.Durable.State.CheckRepeatedUpload(by) is { } refusal)
+        if (Journal.DurableState.State.CheckRepeatedUpload(by) is { } refusal)
         {
             return refusal;
         }
 
-        var found = await View(Journal.Durable, cancellation);
+        var found = await View(Journal.DurableState, cancellation);
         return found.Succeeded ? found : PictureRefusals.Erased;
     }
 

@@ -17,7 +17,7 @@ internal sealed class PictureQueries(IReadModel readModel, LargeReads large) : G
         }
 
         var pictures = await readModel.Query(
-            Statements.In($"SELECT {StoredPictures.Columns} FROM picture p WHERE p.id IN", ids.Select(it => it.Value)),
+            Statements.WithInList($"SELECT {StoredPictures.Columns} FROM picture p WHERE p.id IN", ids.Select(it => it.Value)),
             StoredPictures.Of,
             cancellation
         );
@@ -30,7 +30,7 @@ internal sealed class PictureQueries(IReadModel readModel, LargeReads large) : G
     )
     {
         var rows = await readModel.Query(
-            Statements.In(
+            Statements.WithInList(
                 "SELECT p.id AS id, (SELECT MAX(u.audience) FROM picture_use u WHERE u.picture = p.id) AS audience FROM picture p WHERE p.id IN",
                 ids.Select(it => it.Value)
             ),

@@ -96,8 +96,8 @@ internal static class StoredPictures
         const string Uploads = $"SELECT '{UploadPrefix}' || unused.id FROM ({NeverUsed}) AS unused";
         return
         [
-            new($"DELETE FROM file_part WHERE upload IN ({Uploads})", [storedBefore]) { Erases = true },
-            new($"DELETE FROM picture WHERE id IN ({NeverUsed})", [storedBefore]) { Erases = true },
+            new($"DELETE FROM file_part WHERE upload IN ({Uploads})", [storedBefore]) { IsErasure = true },
+            new($"DELETE FROM picture WHERE id IN ({NeverUsed})", [storedBefore]) { IsErasure = true },
         ];
     }
 

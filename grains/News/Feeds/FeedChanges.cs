@@ -67,7 +67,7 @@ internal static class FeedChanges
         var after = decision.Events.Aggregate(before, (it, change) => it.With(change));
         return decision with
         {
-            Shared = (version, at) =>
+            SharedEvents = (version, at) =>
                 [
                     .. Of(id, before, after, version, at, stands)
                         .Select(it => Shared(it.Feed, it.Change, Caller.System, at)),
@@ -85,7 +85,7 @@ internal static class FeedChanges
             version =>
             {
                 AppliedEvent<Feed, FeedEvent> applied = new(feed.Value, change, Feed.Empty, Feed.Empty, version, at);
-                return [.. concept.Rows(applied), .. AuditRows.Of(concept.Concerned(applied), by.Organisation?.Value)];
+                return [.. concept.ReadModelRows(applied), .. AuditRows.Of(concept.AffectedOrganisations(applied), by.Organisation?.Value)];
             }
         );
 
@@ -94,7 +94,7 @@ internal static class FeedChanges
         after.Feeds.IsEmpty
         || (
             before.Revision == after.Revision
-            && before.Said.Picture == after.Said.Picture
+            && before.Hashes.Picture == after.Hashes.Picture
             && before.Readable.Length == after.Readable.Length
             && before.Accepted.SequenceEqual(after.Accepted)
         );

@@ -17,16 +17,16 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
 
     private const long MaxPins = IFeedGrain.MostPins;
 
-    public string Name => "feed";
+    public string GrainTypeName => "feed";
 
-    public char Prefix => 'f';
+    public char KeyPrefix => 'f';
 
-    public Feed Empty => Feed.Empty;
+    public Feed InitialState => Feed.Empty;
 
     public ImmutableArray<string> Tables { get; } = ["feed_row", "feed_entry", Deadlines.Table];
 
     /// <summary>Feeds have no snapshots, because their state is read from rows.</summary>
-    public int SnapshotForm => 1;
+    public int SnapshotFormatVersion => 1;
 
     public Feed With(Feed state, FeedEvent change) => state.With(change);
 
@@ -45,10 +45,10 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
         };
 
     /// <summary>Only pins in a centre's feed concern an organisation. All other entries follow from updates, which have their own audit log.</summary>
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Feed, FeedEvent> applied) =>
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Feed, FeedEvent> applied) =>
         applied.Change is EntryPinned or EntryUnpinned && new FeedId(applied.Id).Centre is { } centre ? [centre] : [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Feed, FeedEvent> applied) =>
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Feed, FeedEvent> applied) =>
         [
             Row(applied),
             Entry(applied),
@@ -75,7 +75,7 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
             ON CONFLICT (id) DO UPDATE SET version = excluded.version, count = feed_row.count + excluded.count, last_entry = excluded.last_entry
             """
         );
-        return upsert with { Increment = 2 };
+        return upsert with { IncrementIndex = 2 };
     }
 
     /// <summary>Sets the deadline to the time when the next pin expires.</summary>

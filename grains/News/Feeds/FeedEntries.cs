@@ -93,7 +93,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
 
     /// <summary>An update is in few feeds, so its entries are found by its id.</summary>
     private static readonly string ofUpdates =
-        $"{OfAllFeeds} WHERE {Conditions.Residual("e.feed = @p0")} AND e.update_id IN";
+        $"{OfAllFeeds} WHERE {Conditions.WithoutIndex("e.feed = @p0")} AND e.update_id IN";
 
     /// <summary>Updates that were published within this time are sorted as in the feed.</summary>
     private static readonly TimeSpan atOnce = TimeSpan.FromSeconds(1);
@@ -137,7 +137,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         }
 
         // The limit keeps the databases from walking the whole feed for the sake of its order.
-        var wanted = Statements.In(ofUpdates, updates.Select(it => it.Value), feed.Value);
+        var wanted = Statements.WithInList(ofUpdates, updates.Select(it => it.Value), feed.Value);
         var rows = await Read(wanted with { Sql = $"{wanted.Sql} LIMIT {updates.Length}" }, withBodies, cancellation);
         return [.. rows.Where(it => !it.IsAway).OrderBy(it => updates.IndexOf(it.Entry.Update))];
     }

@@ -75,7 +75,7 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
             var known = update is { } one ? await entries.Known(feed, one, cancellation) : null;
             var now = clock.Now();
             var decision = decide(state, known, now);
-            var refusal = decision.Refusal ?? CommonRefusals.IfStale(command, version);
+            var refusal = decision.Refusal ?? CommonRefusals.CheckExpectedVersion(command, version);
             if (refusal is not null)
             {
                 return await store.FindCommand(command.Id, cancellation) is { } before
@@ -92,10 +92,10 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
                         appended.Position,
                         Replayed: false
                     );
-                case AppendResult.Repeated repeated:
-                    return Repeated(feed, command, repeated.First);
-                case AppendResult.Broken { Rule: not FeedDefinition.NoSuchEntry } broken:
-                    return CommonRefusals.ByRule(broken.Rule);
+                case AppendResult.DuplicateCommand repeated:
+                    return Repeated(feed, command, repeated.OriginalCommand);
+                case AppendResult.ConstraintViolated { ConstraintName: not FeedDefinition.NoSuchEntry } broken:
+                    return CommonRefusals.ConstraintViolation(broken.ConstraintName);
             }
         }
 
@@ -110,17 +110,17 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
     ) =>
         new(
             Stream: FeedEntries.Stream(feed),
-            Expected: AppendRequest.AnyVersion,
+            ExpectedVersion: AppendRequest.AnyVersion,
             Events: [],
             Texts: [],
-            Personal: [],
-            Message: null,
-            Command: new(command.Id, command.Fingerprint),
+            ExtraStatements: [],
+            OutboxJson: null,
+            CommandToRemember: new(command.Id, command.Fingerprint),
             By: command.By,
             At: at
         )
         {
-            Shared = changes.IsDefault
+            SharedEvents = changes.IsDefault
                 ? []
                 : [.. changes.Select(change => FeedChanges.Shared(feed, change, command.By, at))],
         };

@@ -117,7 +117,7 @@ internal sealed class FeedQueries(
             _ => new Statement(
                 $"""
                 SELECT id, version, count, last_entry FROM feed_row
-                WHERE id > @p0 AND id <> @p1 AND {Conditions.Residual("members_of IS NULL")} ORDER BY id LIMIT @p2
+                WHERE id > @p0 AND id <> @p1 AND {Conditions.WithoutIndex("members_of IS NULL")} ORDER BY id LIMIT @p2
                 """,
                 [start, FeedId.OwnedByMembers.Value, count]
             ),

@@ -10,15 +10,15 @@ namespace NetworkBackend.Intake;
 /// <summary>Maps the events of an intake to read-model rows: the keys of imported items, and the merge proposals.</summary>
 internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, IntakeEvent>
 {
-    public string Name => "intake";
+    public string GrainTypeName => "intake";
 
-    public char Prefix => 'o';
+    public char KeyPrefix => 'o';
 
-    public CentreIntake Empty => CentreIntake.None;
+    public CentreIntake InitialState => CentreIntake.None;
 
     public ImmutableArray<string> Tables { get; } = ["imported_key", "merge_proposal", SourceNotices.Table];
 
-    public int SnapshotForm => 1;
+    public int SnapshotFormatVersion => 1;
 
     public CentreIntake With(CentreIntake state, IntakeEvent change) => state.With(change);
 
@@ -37,9 +37,9 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<CentreIntake, IntakeEvent> applied) => [new(applied.Id)];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<CentreIntake, IntakeEvent> applied) => [new(applied.Id)];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<CentreIntake, IntakeEvent> applied) =>
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<CentreIntake, IntakeEvent> applied) =>
         applied.Change switch
         {
             ItemTaken { IsHeld: true } taken =>

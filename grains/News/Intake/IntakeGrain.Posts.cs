@@ -183,9 +183,9 @@ internal sealed partial class IntakeGrain
             await journal.Record(
                 Command($"alias:{derived}", Caller.System),
                 _ => new AliasRecorded(copy.Id, derived),
-                AppendExtras.Silent with
+                AppendExtras.SkipIfNoEvents with
                 {
-                    Personal = [logged],
+                    ExtraStatements = [logged],
                 },
                 cancellation
             );

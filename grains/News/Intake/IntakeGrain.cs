@@ -56,7 +56,7 @@ internal sealed partial class IntakeGrain(
         // If the first key belongs to another item, the id is derived from all keys.
         var id = DeriveId(recognised.IsNamed ? item.Keys[0] : $"{string.Join('\n', item.Keys)}\n{item.Published:O}");
         await Record($"take:{id}", _ => CentreIntake.Take(id, item.Source, recognised.Keys, item.IsHeld), cancellation);
-        FailurePoint.Reach("before-import");
+        FailurePoint.TriggerIfSelected("before-import");
         await Import(id, item, cancellation);
         await Propose(
             id,
@@ -215,7 +215,7 @@ internal sealed partial class IntakeGrain(
         string operation,
         Func<CentreIntake, Decision<IntakeEvent>> decide,
         CancellationToken cancellation
-    ) => journal.Record(Command(operation, Caller.System), decide, AppendExtras.Silent, cancellation);
+    ) => journal.Record(Command(operation, Caller.System), decide, AppendExtras.SkipIfNoEvents, cancellation);
 
     /// <summary>A command with a new id each time, because the state decides what it does. The same text can appear, disappear and appear again.</summary>
     private Command Command(string operation, Caller by) =>

@@ -62,7 +62,7 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
     )
     {
         var updates = await readModel.Query(
-            Statements.In("SELECT key, update_id FROM imported_key WHERE centre = @p0 AND key IN", keys, centre.Value),
+            Statements.WithInList("SELECT key, update_id FROM imported_key WHERE centre = @p0 AND key IN", keys, centre.Value),
             row => KeyValuePair.Create(row.Text("key"), new UpdateId(row.Text("update_id"))),
             cancellation
         );
@@ -292,7 +292,7 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
         new(
             new UpdateId(row.Text("id")),
             row.TextOrNull("imported_from") is { } source ? new(source) : null,
-            row.Value<UpdateState>("state"),
+            row.ReadEnum<UpdateState>("state"),
             row.Time("dated"),
             Saying(row.Text("title"), row.Text("body"))
         );

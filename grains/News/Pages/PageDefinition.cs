@@ -12,17 +12,17 @@ namespace NetworkBackend.Pages;
 /// <summary>Maps a page's events to state and read-model rows.</summary>
 internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEvent>
 {
-    public string Name => "page";
+    public string GrainTypeName => "page";
 
-    public char Prefix => 'g';
+    public char KeyPrefix => 'g';
 
-    public EditablePage Empty => EditablePage.None;
+    public EditablePage InitialState => EditablePage.None;
 
     public ImmutableArray<string> Tables { get; } = ["page_text", "change", FileUses.Table, SearchDocument.Table];
 
-    public ImmutableArray<string> Writing { get; } = ["page.written"];
+    public ImmutableArray<string> EditEventTypes { get; } = ["page.written"];
 
-    public int SnapshotForm => 1;
+    public int SnapshotFormatVersion => 1;
 
     public EditablePage With(EditablePage state, PageEvent change) => state.With(change);
 
@@ -34,13 +34,13 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<EditablePage, PageEvent> applied)
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<EditablePage, PageEvent> applied)
     {
         var owner = applied.After.Centre ?? applied.Before.Centre;
         return owner is { } centre ? [centre] : [];
     }
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<EditablePage, PageEvent> applied) =>
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<EditablePage, PageEvent> applied) =>
         [
             .. TextRows(applied),
             PublicChanges.Of(

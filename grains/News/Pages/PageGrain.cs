@@ -20,7 +20,7 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
 {
     private PageId Id => new(IdText);
 
-    private EditablePage Page => Journal.Durable.State;
+    private EditablePage Page => Journal.DurableState.State;
 
     protected override bool Exists => Page.Exists;
 
@@ -35,7 +35,7 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
 
     public async Task<Outcome<PageView>> Create(Command command, NewPage page, CancellationToken cancellation)
     {
-        await Journal.Settled(cancellation);
+        await Journal.WaitUntilSettled(cancellation);
         var texts = page.Content.Texts;
         RequestedPage requested = new(texts, texts.Hashes(), page.Centre, ChangedFiles(page.Content));
         var context = await ContextOf(command.By, requested, cancellation);
@@ -72,8 +72,8 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         CancellationToken cancellation
     )
     {
-        await Journal.Settled(cancellation);
-        ForgetIfUnknown();
+        await Journal.WaitUntilSettled(cancellation);
+        DeactivateSoonIfUnknown();
 
         // Editors of the page's own centre need no look-up.
         var context = Page.IsCentreEditor(by) ? new(by, MayEditAllPages: false) : await ContextOf(by, cancellation);
@@ -88,14 +88,14 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
     public async Task<Outcome<PageId>> Remove(Command command, CancellationToken cancellation)
     {
         var context = await ContextOf(command.By, cancellation);
-        var extras = AppendExtras.None with { Personal = EraseAllExcept(texts: [], files: []) };
+        var extras = AppendExtras.None with { ExtraStatements = EraseAllExcept(texts: [], files: []) };
         var outcome = await Record(command, page => page.Remove(context), extras, cancellation);
         return outcome.Select(_ => Id);
     }
 
     public async Task<Outcome<PageView>> Get(CancellationToken cancellation)
     {
-        if (await Current(cancellation) is not { } current)
+        if (await LoadCurrent(cancellation) is not { } current)
         {
             return PageRefusals.NotFound;
         }
@@ -119,12 +119,12 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         CancellationToken cancellation
     )
     {
-        await Journal.Settled(cancellation);
+        await Journal.WaitUntilSettled(cancellation);
         RequestedPage requested = new(change.Texts, change.Texts.Hashes(), centre, ChangedFiles(change));
         var context = await ContextOf(command.By, requested, cancellation);
         AppendExtras extras = new(
             Texts: [.. change.Texts.Select(it => WrittenText.Searched(it.Title, it.Body))],
-            Personal: change.ErasesEarlier ? EraseAllExcept(requested.Hashes, requested.Files ?? Page.Files) : []
+            ExtraStatements: change.ErasesEarlier ? EraseAllExcept(requested.Hashes, requested.Files ?? Page.Files) : []
         );
 
         var outcome = await Record(

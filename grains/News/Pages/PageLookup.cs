@@ -62,7 +62,7 @@ internal sealed class PageLookup(IEventStore store, IReadModel readModel) : ISin
         var found = await FileTables.Find(readModel, requested, cancellation);
         var added = requested.Except(page.Files).Select(it => it.Value);
         var owners = await readModel.Query(
-            Statements.In("SELECT DISTINCT owner FROM file WHERE id IN", added),
+            Statements.WithInList("SELECT DISTINCT owner FROM file WHERE id IN", added),
             row => new OrganisationId(row.Text("owner")),
             cancellation
         );

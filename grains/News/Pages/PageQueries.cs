@@ -87,7 +87,7 @@ internal sealed class PageQueries(IReadModel readModel) : Grain, IPageQueries
     public async Task<string?> MovedTo(string address, string host, bool isOnlyOfHost, CancellationToken cancellation)
     {
         var redirects = await readModel.Query(
-            Statements.In("SELECT path, host, target FROM old_address WHERE path IN", OldAddresses.PathsOf(address)),
+            Statements.WithInList("SELECT path, host, target FROM old_address WHERE path IN", OldAddresses.PathsOf(address)),
             row => (row.Text("path"), row.Text("host"), row.Text("target")),
             cancellation
         );

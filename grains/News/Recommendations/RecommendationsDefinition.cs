@@ -9,21 +9,21 @@ namespace NetworkBackend.Recommendations;
 /// <summary>Maps the events of recommendations to state and read-model rows.</summary>
 internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRecommendations, RecommendationEvent>
 {
-    public string Name => "recommendations";
+    public string GrainTypeName => "recommendations";
 
-    public char Prefix => 'u';
+    public char KeyPrefix => 'u';
 
-    public ReportRecommendations Empty => ReportRecommendations.None;
+    public ReportRecommendations InitialState => ReportRecommendations.None;
 
     public ImmutableArray<string> Tables { get; } = ["recommendation", "change"];
 
-    public int SnapshotForm => 1;
+    public int SnapshotFormatVersion => 1;
 
     public ReportRecommendations With(ReportRecommendations state, RecommendationEvent change) => state.With(change);
 
-    public IEnumerable<RecommendationEvent> ErasedAgain(
+    public IEnumerable<RecommendationEvent> RepeatedErasureEvents(
         RepeatedErasure<ReportRecommendations, RecommendationEvent> erased
-    ) => [new RecommendationsRedacted(erased.Hashes)];
+    ) => [new RecommendationsRedacted(erased.ErasedTextHashes)];
 
     public string AuditSentence(string id, RecommendationEvent change) =>
         change switch
@@ -37,7 +37,7 @@ internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRec
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<ReportRecommendations, RecommendationEvent> applied) =>
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<ReportRecommendations, RecommendationEvent> applied) =>
         [
             applied.After.Owner,
             .. applied.Change is RecommendationsChanged
@@ -46,7 +46,7 @@ internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRec
         ];
 
     /// <summary>A row for each recommendation that waits for something: an answer, or the day on which both look again.</summary>
-    public ImmutableArray<Statement> Rows(AppliedEvent<ReportRecommendations, RecommendationEvent> applied)
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<ReportRecommendations, RecommendationEvent> applied)
     {
         if (applied.Change is RecommendationsRedacted)
         {

@@ -25,7 +25,7 @@ internal sealed class RecommendationsExport(
         }
 
         var publicIds = await readModel.Query(
-            Statements.In(
+            Statements.WithInList(
                 "SELECT id FROM update_row WHERE state = 'published' AND audience = 'public' AND id IN",
                 slice.Items.Select(it => it.Update.Value)
             ),

@@ -28,7 +28,7 @@ internal sealed class RecommendationsGrain(
             return refusal;
         }
 
-        if (await Current(cancellation) is not { State.Items.IsEmpty: false } current)
+        if (await LoadCurrent(cancellation) is not { State.Items.IsEmpty: false } current)
         {
             return RecommendationRefusals.NotFound;
         }
@@ -143,7 +143,7 @@ internal sealed class RecommendationsGrain(
 
     public async Task Erase(Command command, CancellationToken cancellation)
     {
-        if (await Current(cancellation) is { State.Items.IsEmpty: false })
+        if (await LoadCurrent(cancellation) is { State.Items.IsEmpty: false })
         {
             await RecordTexts(command, _ => [], (it, _) => it.Erase(clock.Now()), cancellation);
         }
@@ -204,7 +204,7 @@ internal sealed class RecommendationsGrain(
             recommendation.Service,
             recommendation.Name
         ));
-        var conditional = command with { Expected = command.Expected ?? Journal.Durable.Version };
+        var conditional = command with { Expected = command.Expected ?? Journal.DurableState.Version };
         return await Write(conditional, change([.. items]), cancellation);
     }
 
@@ -223,23 +223,23 @@ internal sealed class RecommendationsGrain(
         CancellationToken cancellation
     )
     {
-        var outcome = await OptimisticWrite.Retry(TryRecord);
+        var outcome = await OptimisticWrite.RetryWhileOutdated(TryRecord);
         return await outcome.Then(it => View(store, Journal.Stream, Id, it.Version, it.State, cancellation));
 
         async Task<WriteAttempt<Versioned<ReportRecommendations>>> TryRecord()
         {
-            await Journal.Settled(cancellation);
-            var (before, version) = Journal.Durable;
+            await Journal.WaitUntilSettled(cancellation);
+            var (before, version) = Journal.DurableState;
             var texts = textsOf(before);
             var erased = decide(before, texts).Events is [.., RecommendationsRedacted redacted] ? redacted.Hashes : [];
             AppendExtras extras = new(texts, erased.IsEmpty ? [] : [ErasedTexts.Erase(Journal.Stream, erased)]);
             var recorded = await Record(
                 command,
-                it => IsOutdated(it) ? CommonRefusals.Stale(version) : decide(it, texts),
+                it => IsOutdated(it) ? CommonRefusals.StaleVersion(version) : decide(it, texts),
                 extras,
                 cancellation
             );
-            return new(recorded, IsOutdated(Journal.Durable.State));
+            return new(recorded, IsOutdated(Journal.DurableState.State));
 
             bool IsOutdated(ReportRecommendations current) => !ReferenceEquals(current, before);
         }
@@ -254,14 +254,14 @@ internal sealed class RecommendationsGrain(
         var report = await GrainFactory.Update(Id).Get(by, cancellation);
         if (!report.Succeeded)
         {
-            ForgetIfUnknown();
+            DeactivateSoonIfUnknown();
             return report.Refusal;
         }
 
-        await Journal.Settled(cancellation);
+        await Journal.WaitUntilSettled(cancellation);
         ImmutableArray<OrganisationId> services =
         [
-            .. Journal.Durable.State.Items.Select(it => it.Service).OfType<OrganisationId>().Distinct(),
+            .. Journal.DurableState.State.Items.Select(it => it.Service).OfType<OrganisationId>().Distinct(),
         ];
         return new ReportFacts(
             report.Value.Owner,

@@ -88,12 +88,12 @@ internal sealed class PollRecords(IEventStore store, IReadModel readModel) : ISi
         await store.Append(
             new(
                 Stream: journal.Stream,
-                Expected: version,
+                ExpectedVersion: version,
                 Events: [],
                 Texts: [],
-                Personal: [Put(source, record)],
-                Message: null,
-                Command: null,
+                ExtraStatements: [Put(source, record)],
+                OutboxJson: null,
+                CommandToRemember: null,
                 By: Caller.System,
                 At: at
             ),

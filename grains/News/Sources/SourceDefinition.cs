@@ -10,15 +10,15 @@ internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEven
     /// <summary>The database rule for the unique URL; <see cref="CommonRefusals"/> has its message.</summary>
     public const string AddressRule = "source.address_taken";
 
-    public string Name => "source";
+    public string GrainTypeName => "source";
 
-    public char Prefix => 'e';
+    public char KeyPrefix => 'e';
 
-    public Source Empty => Source.None;
+    public Source InitialState => Source.None;
 
     public ImmutableArray<string> Tables { get; } = ["source_row", "source_address", SourceNotices.Table];
 
-    public int SnapshotForm => 2;
+    public int SnapshotFormatVersion => 2;
 
     public Source With(Source state, SourceEvent change) => state.With(change);
 
@@ -38,9 +38,9 @@ internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEven
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Source, SourceEvent> applied) => [applied.After.Centre];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Source, SourceEvent> applied) => [applied.After.Centre];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Source, SourceEvent> applied) =>
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Source, SourceEvent> applied) =>
         [Row(applied), .. Address(applied), .. Notice(applied)];
 
     private static Statement Row(AppliedEvent<Source, SourceEvent> applied)

@@ -61,16 +61,16 @@ internal sealed partial class SourceGrain(
 
     public Task<Outcome<SourceView>> Get(Caller by, CancellationToken cancellation) =>
         Task.FromResult<Outcome<SourceView>>(
-            Hidden(by) is { } hidden ? hidden : Journal.Durable.State.View(Id, Journal.Durable.Version)
+            Hidden(by) is { } hidden ? hidden : Journal.DurableState.State.View(Id, Journal.DurableState.Version)
         );
 
     public async Task<Outcome<SourceHealth>> Health(Caller by, CancellationToken cancellation) =>
-        Hidden(by) is { } hidden ? hidden : Health(Journal.Durable.State, await records.Read(Id, cancellation));
+        Hidden(by) is { } hidden ? hidden : Health(Journal.DurableState.State, await records.Read(Id, cancellation));
 
     public async Task<Outcome<SourceView>> Change(Command command, SourceChange change, CancellationToken cancellation)
     {
         var poll = await ResetPolling(change, cancellation);
-        var closed = await GrainFactory.ClosedAmong([Journal.Durable.State.Centre], command.By, cancellation);
+        var closed = await GrainFactory.ClosedAmong([Journal.DurableState.State.Centre], command.By, cancellation);
         return await Record(command, it => it.Change(command.By, change, closed), poll, cancellation);
     }
 
@@ -79,9 +79,9 @@ internal sealed partial class SourceGrain(
 
     public async Task<Outcome<SourceHealth>> Poll(Caller by, CancellationToken cancellation)
     {
-        if (Journal.Durable.State.MayPoll(by) is { } refusal)
+        if (Journal.DurableState.State.MayPoll(by) is { } refusal)
         {
-            ForgetIfUnknown();
+            DeactivateSoonIfUnknown();
             return refusal;
         }
 
@@ -92,10 +92,10 @@ internal sealed partial class SourceGrain(
     public async Task PollIfDue(CancellationToken cancellation)
     {
         // The poller knows that it is due, perhaps from a record of another activation.
-        await Journal.Refresh(cancellation);
+        await Journal.ReadNewEvents(cancellation);
         var wait = (await records.Read(Id, cancellation)).Next - clock.Now();
         var isFromWrongClock = wait > PollSchedule.Longest + ClockWatch.Tolerance;
-        if (Journal.Durable.State.IsRead && (wait <= TimeSpan.Zero || isFromWrongClock))
+        if (Journal.DurableState.State.IsRead && (wait <= TimeSpan.Zero || isFromWrongClock))
         {
             await PollOnce().WaitAsync(cancellation);
         }
@@ -106,22 +106,22 @@ internal sealed partial class SourceGrain(
 
     public async Task<bool> AnswerHub(HubQuestion question, CancellationToken cancellation)
     {
-        ForgetIfUnknown();
+        DeactivateSoonIfUnknown();
         return await _recording.Do(async () =>
         {
             // The source may be changed in the meantime; then this is tried again.
             for (var i = 0; i < MaxAttempts; i++)
             {
-                await Journal.Refresh(cancellation);
+                await Journal.ReadNewEvents(cancellation);
                 var record = await records.Read(Id, cancellation);
                 var now = clock.Now();
-                if (!Journal.Durable.State.IsRead || pushes.Answered(Id, record.Push, question, now) is not { } push)
+                if (!Journal.DurableState.State.IsRead || pushes.Answered(Id, record.Push, question, now) is not { } push)
                 {
                     return false;
                 }
 
                 var answered = record with { Push = push };
-                if (await records.Write(Id, Journal, Journal.Durable.Version, answered, now, cancellation))
+                if (await records.Write(Id, Journal, Journal.DurableState.Version, answered, now, cancellation))
                 {
                     return true;
                 }
@@ -133,18 +133,18 @@ internal sealed partial class SourceGrain(
 
     public async Task<bool> Awaits(string token, CancellationToken cancellation)
     {
-        ForgetIfUnknown();
-        return Journal.Durable.State.IsRead
+        DeactivateSoonIfUnknown();
+        return Journal.DurableState.State.IsRead
             && (await records.Read(Id, cancellation)).Push is { } push
             && pushes.IsOurs(Id, push, token);
     }
 
     public async Task<Heard> Hear(HubDelivery delivery, CancellationToken cancellation)
     {
-        ForgetIfUnknown();
-        await Journal.Refresh(cancellation);
+        DeactivateSoonIfUnknown();
+        await Journal.ReadNewEvents(cancellation);
         if (
-            !Journal.Durable.State.IsRead
+            !Journal.DurableState.State.IsRead
             || (await records.Read(Id, cancellation)).Push is not { } push
             || !pushes.IsOurs(Id, push, delivery.Token)
         )
@@ -197,7 +197,7 @@ internal sealed partial class SourceGrain(
             }
 
             var rescheduled = record with { Next = soon };
-            return await records.Write(Id, Journal, Journal.Durable.Version, rescheduled, clock.Now(), cancellation);
+            return await records.Write(Id, Journal, Journal.DurableState.Version, rescheduled, clock.Now(), cancellation);
         });
 
     /// <summary>Imports a delivery in the background. Never throws, because nobody awaits it.</summary>
@@ -214,7 +214,7 @@ internal sealed partial class SourceGrain(
 
         Task<SourceReading> Parse(PollRecord before, string centre, DateTimeOffset now)
         {
-            var settings = Journal.Durable.State.Settings!;
+            var settings = Journal.DurableState.State.Settings!;
             return Task.FromResult(SourceReader.Delivered(Id, settings, centre, before, document, mediaType, now));
         }
     }
@@ -226,7 +226,7 @@ internal sealed partial class SourceGrain(
             _polling = _readings.Do(() =>
                 ReadAndImport(
                     (before, centre, now) =>
-                        reader.Read(Id, Journal.Durable.State.Settings!, centre, before, now, CancellationToken.None),
+                        reader.Read(Id, Journal.DurableState.State.Settings!, centre, before, now, CancellationToken.None),
                     isPushed: false
                 )
             );
@@ -243,8 +243,8 @@ internal sealed partial class SourceGrain(
         bool isPushed
     )
     {
-        var state = Journal.Durable.State;
-        var version = Journal.Durable.Version;
+        var state = Journal.DurableState.State;
+        var version = Journal.DurableState.Version;
         var before = await records.Read(Id, CancellationToken.None);
         var centre = await GrainFactory.Centre(state.Centre).Get(CancellationToken.None);
         var reading = await read(before, centre.Value?.Profile.Name ?? state.Centre.Value, clock.Now());
@@ -271,7 +271,7 @@ internal sealed partial class SourceGrain(
             after = after.With(outcomes) with { ItemsSeen = before.ItemsSeen + taken, ItemsNew = taken };
         }
 
-        FailurePoint.Reach("before-poll-recorded");
+        FailurePoint.TriggerIfSelected("before-poll-recorded");
         if (await Record(after, reading, isPushed, taken + revised, version))
         {
             await Judge(reading.Attempt);
@@ -304,15 +304,15 @@ internal sealed partial class SourceGrain(
     /// <summary>Records what follows from the poll. If another source of the centre already has the new URL, this one keeps its old one.</summary>
     private async Task Judge(SourceAttempt attempt)
     {
-        Command command = new(Caller.System, $"source:{Id}:judged@{Journal.Durable.Version}", "");
-        var outcome = await Record(command, it => it.Judge(attempt), AppendExtras.Silent, CancellationToken.None);
+        Command command = new(Caller.System, $"source:{Id}:judged@{Journal.DurableState.Version}", "");
+        var outcome = await Record(command, it => it.Judge(attempt), AppendExtras.SkipIfNoEvents, CancellationToken.None);
         if (!outcome.Succeeded && attempt.MovedTo is not null)
         {
             var retry = command with { Id = $"{command.Id}:here" };
             await Record(
                 retry,
                 it => it.Judge(attempt with { MovedTo = null }),
-                AppendExtras.Silent,
+                AppendExtras.SkipIfNoEvents,
                 CancellationToken.None
             );
         }
@@ -342,15 +342,15 @@ internal sealed partial class SourceGrain(
         CancellationToken cancellation
     )
     {
-        var extras = AppendExtras.None with { Personal = poll is null ? [] : [poll] };
+        var extras = AppendExtras.None with { ExtraStatements = poll is null ? [] : [poll] };
         var outcome = await Record(command, decide, extras, cancellation);
         return outcome.Select(it => it.State.View(Id, it.Version));
     }
 
     private Refusal? Hidden(Caller by)
     {
-        ForgetIfUnknown();
-        return Journal.Durable.State.Hidden(by);
+        DeactivateSoonIfUnknown();
+        return Journal.DurableState.State.Hidden(by);
     }
 
     [LoggerMessage(

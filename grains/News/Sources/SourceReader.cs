@@ -43,7 +43,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
             new(new Uri(settings.Address), known.ETag, known.LastModified, Accept),
             cancellation
         );
-        diagnostics.Called(
+        diagnostics.CountOutboundCall(
             "source",
             result switch
             {

@@ -40,7 +40,7 @@ internal sealed class AnnouncementDecision(
     {
         ImmutableArray<StoredText> texts = [TextFor(after), _reason];
         return texts.RemoveAll(text =>
-            text.Hash != after.ReasonHash && after.Said.Texts.All(it => it.Hash != text.Hash)
+            text.Hash != after.ReasonHash && after.Hashes.Texts.All(it => it.Hash != text.Hash)
         );
     }
 
@@ -62,7 +62,7 @@ internal sealed class AnnouncementDecision(
 
     private IEnumerable<UpdateEvent> RemoveNetworks(Update update) =>
         update
-            .Said.Networks.Intersect(wanted.RemovedFrom)
+            .Hashes.Networks.Intersect(wanted.RemovedFrom)
             .Select(it => new UpdateNetworkRemoved(it, CommentHash: null));
 
     private IEnumerable<UpdateEvent> Withdraw(Update update)
@@ -77,7 +77,7 @@ internal sealed class AnnouncementDecision(
     private IEnumerable<UpdateEvent> Write(Update update)
     {
         var content = Labelled(update) with { Texts = Texts(update) };
-        if (content.Equals(update.Said))
+        if (content.Equals(update.Hashes))
         {
             yield break;
         }
@@ -119,7 +119,7 @@ internal sealed class AnnouncementDecision(
 
     private ContentHashes Labelled(Update update)
     {
-        SourceLabels current = new(update.Said.Topics, update.Said.Tags, update.Said.Networks);
+        SourceLabels current = new(update.Hashes.Topics, update.Hashes.Tags, update.Hashes.Networks);
         var labels = wanted.Labels.Union(current.Except(wanted.Dropped));
         var networks = labels.Networks.Except(update.RemovedFrom).Except(wanted.RemovedFrom);
         if (update.IsForMembers)
@@ -128,7 +128,7 @@ internal sealed class AnnouncementDecision(
             networks = networks.Intersect(current.Networks);
         }
 
-        return update.Said with
+        return update.Hashes with
         {
             Topics = labels.Topics,
             Tags = [.. labels.Tags.Take(UpdateContentLimits.TagsItems)],
@@ -145,7 +145,7 @@ internal sealed class AnnouncementDecision(
         }
 
         var unedited = update.Readable.Intersect(sourceTexts).FirstOrDefault(it => it.Language == wanted.Text.Language);
-        return unedited is null ? update.Said.Texts : update.Said.Texts.Replace(unedited, HashFor(update));
+        return unedited is null ? update.Hashes.Texts : update.Hashes.Texts.Replace(unedited, HashFor(update));
     }
 
     private TextHash HashFor(Update update) => new(wanted.Text.Language, TextFor(update).Hash);

@@ -32,7 +32,7 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
     /// <summary>The source whose command caused an event; null for any other event.</summary>
     public static Announced? Of(AppliedEvent<Update, UpdateEvent> applied)
     {
-        var source = AnnouncementLog.SourceOf(applied.ServerCommand);
+        var source = AnnouncementLog.SourceOf(applied.ServerCommandId);
         if (ActivityId.TryFrom(source, out var activity))
         {
             return new(activity, Consultation: null);
@@ -45,7 +45,7 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
     {
         if (row.IdOrNull<ConsultationId>("announced_text") is { } text)
         {
-            return new(Activity: null, text) { Kind = row.Value<JointTextKind>("announced_kind") };
+            return new(Activity: null, text) { Kind = row.ReadEnum<JointTextKind>("announced_kind") };
         }
 
         var activity = row.IdOrNull<ActivityId>("announced_activity");
@@ -65,7 +65,7 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
         }
 
         var rows = await readModel.Query(
-            Statements.In($"SELECT u.id AS id, {PublicColumns} FROM update_row u WHERE u.id IN", ids),
+            Statements.WithInList($"SELECT u.id AS id, {PublicColumns} FROM update_row u WHERE u.id IN", ids),
             row => (Id: new UpdateId(row.Text("id")), Source: In(row)),
             cancellation
         );

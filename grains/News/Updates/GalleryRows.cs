@@ -18,8 +18,8 @@ internal static class GalleryRows
 
     public static IEnumerable<Statement> Of(AppliedEvent<Update, UpdateEvent> applied)
     {
-        var gallery = applied.After.Said.Gallery ?? [];
-        if (gallery.SequenceEqual(applied.Before.Said.Gallery ?? []))
+        var gallery = applied.After.Hashes.Gallery ?? [];
+        if (gallery.SequenceEqual(applied.Before.Hashes.Gallery ?? []))
         {
             yield break;
         }
@@ -44,7 +44,7 @@ internal static class GalleryRows
     )
     {
         ImmutableArray<string> ids = [.. updates.Select(it => it.Value).Distinct()];
-        var rows = ids.IsEmpty ? [] : await readModel.Query(Statements.In(Query, ids), RowOf, cancellation);
+        var rows = ids.IsEmpty ? [] : await readModel.Query(Statements.WithInList(Query, ids), RowOf, cancellation);
         return rows.OrderBy(it => it.Place).ToLookup(it => it.Update, it => it.Figure);
     }
 

@@ -42,7 +42,7 @@ internal static class GalleryTexts
             var hash = stored.Where(it => it.Picture == picture).Select(it => it.Hash.Hash).FirstOrDefault();
             if (hash is null && picture is not { Caption: null, Credit: null })
             {
-                texts.Add(WrittenText.Salted(JournalJson.Write(picture)) with { Terms = CaptionTerms.Of(picture) });
+                texts.Add(WrittenText.Salted(JournalJson.Write(picture)) with { SearchIndexTerms = CaptionTerms.Of(picture) });
                 hash = texts[^1].Hash;
             }
 

@@ -117,7 +117,7 @@ internal sealed record PostHistory
     public PostHistory With(WriterChanged change)
     {
         var addedBy = AddedBy;
-        if (Update.Said.Picture is { } lead)
+        if (Update.Hashes.Picture is { } lead)
         {
             addedBy = addedBy.SetItem(new(PostPart.Picture, lead.Value), change.Writer);
         }
@@ -145,7 +145,7 @@ internal sealed record PostHistory
 
     private PostHistory Written(ContentHashes contentHashes, PostWriter by)
     {
-        var before = PostPart.AllOf(Update.Said);
+        var before = PostPart.AllOf(Update.Hashes);
         var after = PostPart.AllOf(contentHashes);
         var added = after.Except(before).Select(it => KeyValuePair.Create(it, by));
         var written = this with { AddedBy = AddedBy.SetItems(added) };
@@ -153,12 +153,12 @@ internal sealed record PostHistory
         {
             PostWriter.Staff => written with
             {
-                IsEdited = IsEdited || !contentHashes.DiffersOnlyInLabels(Update.Said),
+                IsEdited = IsEdited || !contentHashes.DiffersOnlyInLabels(Update.Hashes),
                 RemovedByStaff = RemovedByStaff.Union(before).Except(after),
             },
             PostWriter.Export => written with
             {
-                ExportedPictures = ExportedPictures.Union(contentHashes.PictureIds().Except(Update.Said.PictureIds())),
+                ExportedPictures = ExportedPictures.Union(contentHashes.PictureIds().Except(Update.Hashes.PictureIds())),
             },
             _ => written,
         };

@@ -38,7 +38,7 @@ internal sealed record RevisionDecision(Update Before, MergedContent Content, Up
     private Decision<UpdateEvent> Revise(Update update, UpdateViewer viewer, DateTimeOffset now)
     {
         var mayMissFiles = Replaced is not null && update.Writings != Replaced.Writings;
-        if (mayMissFiles || Content.ConflictsWith(update.Said))
+        if (mayMissFiles || Content.ConflictsWith(update.Hashes))
         {
             return UpdateRefusals.WrittenMeanwhile;
         }
@@ -47,9 +47,9 @@ internal sealed record RevisionDecision(Update Before, MergedContent Content, Up
         var publishing = Context with { ClosedCentres = [] };
         var change = Content.Change;
         var decision = update
-            .Revise(viewer, change, Content.ApplyTo(update.Said), Content.After, Context, now, Replaced?.Attachments)
-            .Unless(change.Conflicting is null ? null : UpdateRefusals.PicturesAmbiguous)
-            .Unless(UpdateContentFields.All.Check(Content.After, Content.Before))
+            .Revise(viewer, change, Content.ApplyTo(update.Hashes), Content.After, Context, now, Replaced?.Attachments)
+            .UnlessRefused(change.Conflicting is null ? null : UpdateRefusals.PicturesAmbiguous)
+            .UnlessRefused(UpdateContentFields.All.Check(Content.After, Content.Before))
             .Then(events => update.With(events).AskAgain(viewer, change.AskAgain))
             .Then(events => update.With(events).Advance(viewer, change.Then, publishing, now))
             .UnlessClosed(Context.ClosedCentres, update.Joining);

@@ -66,7 +66,7 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
             ("u.imported_from =", filter.Source?.Value)
         );
         where.Add(
-            Conditions.Residual(
+            Conditions.WithoutIndex(
                 filter.Status switch
                 {
                     UpdateStatus.Draft => "u.state IN ('draft', 'inviting') AND u.publish_at IS NULL",
@@ -82,8 +82,8 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
         if (filter.Update is null)
         {
             // Staff would take an announcement for its source. A search still finds the headline of a joint text.
-            where.Add(Conditions.Residual("u.announced_activity IS NULL"));
-            where.Add(wanted.IsEmpty ? Conditions.Residual("u.announced_text IS NULL OR u.state = 'deleted'") : null);
+            where.Add(Conditions.WithoutIndex("u.announced_activity IS NULL"));
+            where.Add(wanted.IsEmpty ? Conditions.WithoutIndex("u.announced_text IS NULL OR u.state = 'deleted'") : null);
         }
 
         var matchesCurrent = "TRUE";
@@ -95,15 +95,15 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
             where.Add($"({matchesCurrent} OR EXISTS (SELECT 1 FROM {AllVersions} AND {fits}))");
         }
 
-        where.When("(l.dated, l.update_id) <", before?.Dated, before?.Id.Value);
+        where.AddIfGiven("(l.dated, l.update_id) <", before?.Dated, before?.Id.Value);
 
-        return where.Of(
+        return where.ToStatement(
             $"""
             SELECT u.id AS id, u.state AS state, u.owner AS owner, u.dated AS dated, u.created AS created, u.published AS published, u.withdrawn AS withdrawn,
               u.publish_at AS publish_at, e.at AS erased, p.name AS writer, (SELECT c.title FROM {Texts} ORDER BY v.place LIMIT 1) AS title,
               (SELECT c.title FROM {Texts} AND v.language = 'en') AS english_title, {matchesCurrent} AS matches_current
             FROM (SELECT u.* FROM update_label l CROSS JOIN update_row u WHERE {where}
-              ORDER BY l.dated DESC, l.update_id DESC LIMIT {where.Value((long)limit)}) u
+              ORDER BY l.dated DESC, l.update_id DESC LIMIT {where.AddParameter((long)limit)}) u
             LEFT JOIN due e ON u.state = 'deleted' AND e.stream = 'update/u:' || u.id
             LEFT JOIN journal j ON j.stream = 'update/u:' || u.id AND j.version = 1 AND j.organisation = @p0
             LEFT JOIN person p ON p.id = j.person
@@ -123,7 +123,7 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
             };
 
         // Terms are letters and digits, so the pattern needs no escaping.
-        string Has(string terms) => $"(' ' || c.terms || ' ') LIKE {where.Value($"% {terms}%")}";
+        string Has(string terms) => $"(' ' || c.terms || ' ') LIKE {where.AddParameter($"% {terms}%")}";
     }
 
     private static Clause InAnyForm(SearchCriterion wanted)

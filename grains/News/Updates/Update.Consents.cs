@@ -226,11 +226,11 @@ internal sealed partial record Update
     {
         var written = this with
         {
-            Said = hashes,
+            Hashes = hashes,
             Writings = Writings + 1,
             HadFiles = HadFiles || !hashes.AllFiles.IsEmpty,
         };
-        if (kind == UpdateChangeKind.Automatic || hashes.SaysTheSame(Said))
+        if (kind == UpdateChangeKind.Automatic || hashes.SaysTheSame(Hashes))
         {
             return written;
         }

@@ -22,7 +22,7 @@ internal sealed partial record Update
 
     private Refusal? CheckOriginalDate(ContentHashes hashes, DateTimeOffset now)
     {
-        if (hashes.OriginalDate == Said.OriginalDate)
+        if (hashes.OriginalDate == Hashes.OriginalDate)
         {
             return null;
         }

@@ -29,7 +29,7 @@ internal sealed partial record Update
         }
 
         var texts = context.Texts.RemoveAll(it => IsRedacted(it.Hash));
-        var stillCurrent = Said.Texts.Where(it => texts.Any(text => text.Hash == it.Hash)).ToArray();
+        var stillCurrent = Hashes.Texts.Where(it => texts.Any(text => text.Hash == it.Hash)).ToArray();
         if (redaction.Revision != Revision && stillCurrent.Length > 0)
         {
             return UpdateRefusals.TextStillStands(string.Join(", ", stillCurrent.Select(it => it.Language)));
@@ -105,7 +105,7 @@ internal sealed partial record Update
         [
             .. uses.Select(it => it.Hash).OfType<string>().Distinct().Where(it => !IsRedacted(it)),
         ];
-        var isInGallery = (Said.Gallery ?? []).Any(it => it.Id == picture);
+        var isInGallery = (Hashes.Gallery ?? []).Any(it => it.Id == picture);
         return isInGallery || !captions.IsEmpty
             ? new(Revision, Languages: [], captions, reasonHash, now, [picture])
             : null;
@@ -124,14 +124,14 @@ internal sealed partial record Update
     {
         HashSet<string?> handled =
         [
-            Said.Attached,
-            .. Said.Texts.Select(it => it.Hash),
+            Hashes.Attached,
+            .. Hashes.Texts.Select(it => it.Hash),
             .. ErasedDrafts,
             .. Redactions.SelectMany(it => it.Hashes),
         ];
-        handled.UnionWith(Said.CaptionHashes());
+        handled.UnionWith(Hashes.CaptionHashes());
         var oldPictures = storedPictures
-            .Except(Said.PictureIds())
+            .Except(Hashes.PictureIds())
             .Except(Redactions.SelectMany(it => it.Pictures ?? []))
             .ToHashSet();
         foreach (var revision in writings.GroupBy(it => it.Revision, it => it.Said).OrderByDescending(it => it.Key))
@@ -148,7 +148,7 @@ internal sealed partial record Update
                 hashes = hashes.AddRange(FormerOrigins.Where(it => !handled.Contains(it)));
             }
 
-            ImmutableArray<FileId> files = [.. attached.SelectMany(it => it.AllFiles).Except(Said.AllFiles)];
+            ImmutableArray<FileId> files = [.. attached.SelectMany(it => it.AllFiles).Except(Hashes.AllFiles)];
             ImmutableArray<PictureId> pictures = [.. revision.SelectMany(it => it.PictureIds()).Intersect(oldPictures)];
             handled.UnionWith(hashes);
             oldPictures.ExceptWith(pictures);

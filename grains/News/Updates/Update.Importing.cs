@@ -24,7 +24,7 @@ internal sealed partial record Update
         // A URL is often made from the title, so it can have the name that the correction removes.
         var hasNewLink = from.LinkHash is not null && from.LinkHash != Imported?.LinkHash;
         var newOrigin = isOtherSource || hasNewLink ? from : null;
-        var revised = Said with { Texts = hashes.Texts };
+        var revised = Hashes with { Texts = hashes.Texts };
         return State switch
         {
             UpdateState.Unknown when news.IsHeld => new UpdateDrafted(
@@ -43,13 +43,13 @@ internal sealed partial record Update
             _ when Imported is null || (isOtherSource && news.InPlaceOf != Imported.Source) => Decision.AlreadySo,
             UpdateState.Published when hasNewLink && MayFollowLinkAlone(from) => new UpdateRevised(
                 Revision + 1,
-                Said,
+                Hashes,
                 now,
                 AtSource: true,
                 from
             ),
             _ when from.Said == Imported.Said
-                    || !Said.Texts.SequenceEqual([Imported.Said])
+                    || !Hashes.Texts.SequenceEqual([Imported.Said])
                     || IsRedacted(from.Said.Hash) => Decision.AlreadySo,
             UpdateState.Published => new UpdateRevised(Revision + 1, revised, now, AtSource: true, newOrigin),
             _ => new UpdateEdited(revised, AtSource: true, newOrigin),
@@ -76,7 +76,7 @@ internal sealed partial record Update
     private bool MayFollowLinkAlone(ImportedFrom from)
     {
         var isSameAtSource = from.Source == Imported?.Source && from.Said == Imported.Said;
-        var isUnedited = Said.Texts.SequenceEqual([from.Said]);
+        var isUnedited = Hashes.Texts.SequenceEqual([from.Said]);
         return isSameAtSource && isUnedited && Revision > 1 && FormerOrigins.IsEmpty;
     }
 

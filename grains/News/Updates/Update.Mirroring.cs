@@ -31,7 +31,7 @@ internal sealed partial record Update
 
     /// <summary>True if no program can mirror a post into it.</summary>
     [JsonIgnore]
-    public bool IsLocked => External is not { IsTakenOver: false } || Readable.Length < Said.Texts.Length;
+    public bool IsLocked => External is not { IsTakenOver: false } || Readable.Length < Hashes.Texts.Length;
 
     /// <summary>True while its program can reinstate it.</summary>
     [JsonIgnore]
@@ -91,7 +91,7 @@ internal sealed partial record Update
     {
         var draft = post.Draft;
         var content = draft.Content;
-        var date = Published is null ? content.OriginalDate : Said.OriginalDate;
+        var date = Published is null ? content.OriginalDate : Hashes.OriginalDate;
         return new(content.Texts, content.Topics, content.Tags, content.Networks.RemoveRange(RemovedFrom), Invite: null)
         {
             Invite = draft.Invite.RemoveRange(External!.Invited),
@@ -143,7 +143,7 @@ internal sealed partial record Update
         if (events is [WriterChanged])
         {
             // Its origin is public, and copies learn of changes by revisions.
-            events = events.Add(WritingOf(Said, now));
+            events = events.Add(WritingOf(Hashes, now));
         }
 
         return decision with

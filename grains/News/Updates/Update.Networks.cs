@@ -38,12 +38,12 @@ internal sealed partial record Update
         }
 
         var mayReturn = IsWithdrawnAtSource && Published is not null;
-        if ((State != UpdateState.Published && !mayReturn) || !Said.Networks.Contains(removed.Network))
+        if ((State != UpdateState.Published && !mayReturn) || !Hashes.Networks.Contains(removed.Network))
         {
             return NetworkRefusals.NoSuchItem;
         }
 
-        var staysPublished = !(IsOfMember || IsForMembers) || Said.Networks.Any(it => it != removed.Network);
+        var staysPublished = !(IsOfMember || IsForMembers) || Hashes.Networks.Any(it => it != removed.Network);
         ImmutableArray<UpdateEvent> events = staysPublished ? [removed] : [removed, withdrawn];
         return events;
     }
@@ -88,7 +88,7 @@ internal sealed partial record Update
     private ImmutableHashSet<FeedId> PublicFeeds()
     {
         FeedId[] ofCentres = [.. Centres.Select(FeedId.OfCentre)];
-        FeedId[] common = ofCentres.Length > 0 ? [FeedId.All, .. Said.Topics.Select(FeedId.OfTopic)] : [];
+        FeedId[] common = ofCentres.Length > 0 ? [FeedId.All, .. Hashes.Topics.Select(FeedId.OfTopic)] : [];
         FeedId[] joint = ofCentres.Length > 1 ? [FeedId.Joint] : [];
         FeedId[] owned = IsOfMember ? [FeedId.OwnedByMembers] : [];
         return
@@ -98,7 +98,7 @@ internal sealed partial record Update
             .. joint,
             .. owned,
             .. Members.Select(FeedId.OfMember),
-            .. Said.Networks.Select(FeedId.OfNetwork),
+            .. Hashes.Networks.Select(FeedId.OfNetwork),
         ];
     }
 
@@ -116,7 +116,7 @@ internal sealed partial record Update
     private Update With(UpdateNetworkRemoved removed) =>
         this with
         {
-            Said = Said with { Networks = Said.Networks.RemoveAll(it => it == removed.Network) },
+            Hashes = Hashes with { Networks = Hashes.Networks.RemoveAll(it => it == removed.Network) },
             RemovedFrom = RemovedFrom.Add(removed.Network),
             Comments = removed.CommentHash is { } hash ? Comments.Add(new(Owner, hash, removed.Network)) : Comments,
             HasUnreadRemoval = HasUnreadRemoval || removed.CommentHash is not null,

@@ -21,7 +21,7 @@ internal sealed partial record Update
             (_, UpdateState.Merged) => UpdateRefusals.IsMerged,
             _ when Readable.IsEmpty => UpdateRefusals.NoText,
             _ when CheckReferences(viewer.By, context) is { } refusal => refusal,
-            _ => PublicationOf(Said, FirstPublished, now),
+            _ => PublicationOf(Hashes, FirstPublished, now),
         };
         return decision.UnlessClosed(context.ClosedCentres, Joining);
     }
@@ -78,7 +78,7 @@ internal sealed partial record Update
             return new PublicationMissed(refusal.Code);
         }
 
-        var published = PublicationOf(Said, FirstPublished, now);
+        var published = PublicationOf(Hashes, FirstPublished, now);
         return published with { AsScheduled = true };
     }
 

@@ -44,13 +44,13 @@ internal sealed partial record Update
         }
 
         UpdateChangeKind? kind = change.Kind == UpdateChangeKind.Correction || Others.IsEmpty ? null : change.Kind;
-        UpdateEvent[] written = hashes.Equals(Said) ? [] : [WritingOf(hashes, now, kind)];
+        UpdateEvent[] written = hashes.Equals(Hashes) ? [] : [WritingOf(hashes, now, kind)];
         UpdateEvent[] erased =
             replaced is null || replaced.Attached.IsEmpty
                 ? []
                 : [new TextsRedacted(Revision, [], replaced.Attached, replaced.ReasonHash, now, Files: replaced.Files)];
         ImmutableArray<UpdateEvent> events = [.. written, .. invited, .. erased];
-        var changesAcceptedText = Accepted.Any() && !hashes.SaysTheSame(Said);
+        var changesAcceptedText = Accepted.Any() && !hashes.SaysTheSame(Hashes);
         return State switch
         {
             UpdateState.Withdrawn => UpdateRefusals.IsWithdrawn,
@@ -78,7 +78,7 @@ internal sealed partial record Update
     /// <summary>The event that gives the update this content.</summary>
     public UpdateEvent WritingOf(ContentHashes hashes, DateTimeOffset now, UpdateChangeKind? kind = null)
     {
-        bool? onlyLabels = External is not null && hashes.DiffersOnlyInLabels(Said) ? true : null;
+        bool? onlyLabels = External is not null && hashes.DiffersOnlyInLabels(Hashes) ? true : null;
         if (State == UpdateState.Published)
         {
             return new UpdateRevised(Revision + 1, hashes, now, Kind: kind) { OnlyLabels = onlyLabels };
@@ -96,7 +96,7 @@ internal sealed partial record Update
     /// </summary>
     private Refusal? CheckAudience(ContentHashes hashes)
     {
-        var isWider = hashes.Audience != Said.Audience || (IsForMembers && hashes.Networks.Except(Said.Networks).Any());
+        var isWider = hashes.Audience != Hashes.Audience || (IsForMembers && hashes.Networks.Except(Hashes.Networks).Any());
         return isWider && (State == UpdateState.Published || IsJoint) ? UpdateRefusals.AudienceFixed : null;
     }
 

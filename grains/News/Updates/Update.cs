@@ -21,7 +21,9 @@ internal sealed partial record Update
     public UpdateState State { get; init; }
     public OrganisationId Owner { get; init; }
     public int Revision { get; init; }
-    public ContentHashes Said { get; init; } = new(Texts: [], Topics: [], Tags: [], Networks: []);
+
+    [JsonPropertyName("said")]
+    public ContentHashes Hashes { get; init; } = new(Texts: [], Topics: [], Tags: [], Networks: []);
 
     /// <summary>The number of times that the content was written.</summary>
     public int Writings { get; init; }
@@ -59,7 +61,7 @@ internal sealed partial record Update
 
     /// <summary>The current texts that are not redacted.</summary>
     [JsonIgnore]
-    public ImmutableArray<TextHash> Readable => [.. Said.Texts.Where(it => !IsRedacted(it.Hash))];
+    public ImmutableArray<TextHash> Readable => [.. Hashes.Texts.Where(it => !IsRedacted(it.Hash))];
 
     /// <summary>The sort key of lists: the publication time, or the creation time until then.</summary>
     [JsonIgnore]
@@ -75,7 +77,7 @@ internal sealed partial record Update
 
     /// <summary>True if only members of its networks can read it.</summary>
     [JsonIgnore]
-    public bool IsForMembers => Said.Audience == Audience.Members;
+    public bool IsForMembers => Hashes.Audience == Audience.Members;
 
     /// <summary>
     /// The feeds that include this update. None if all its texts are redacted. Updates for members are only in feeds that members alone can read. The joint
@@ -86,7 +88,7 @@ internal sealed partial record Update
         this switch
         {
             { State: not UpdateState.Published } or { Readable.IsEmpty: true } => [],
-            { IsForMembers: true } => [.. Said.Networks.Select(FeedId.OfMembers)],
+            { IsForMembers: true } => [.. Hashes.Networks.Select(FeedId.OfMembers)],
             _ => PublicFeeds(),
         };
 
@@ -137,23 +139,23 @@ internal sealed partial record Update
     /// <summary>The names of the fields that have changed, as the API has them.</summary>
     public ImmutableArray<string> ChangedSince(Update before)
     {
-        var old = before.Said;
-        var changedTexts = Said.Texts.Except(old.Texts).Concat(old.Texts.Except(Said.Texts));
+        var old = before.Hashes;
+        var changedTexts = Hashes.Texts.Except(old.Texts).Concat(old.Texts.Except(Hashes.Texts));
         var changedConsents = Others.Except(before.Others);
-        var hasOtherFiles = !Said.AllFiles.SequenceEqual(old.AllFiles);
+        var hasOtherFiles = !Hashes.AllFiles.SequenceEqual(old.AllFiles);
         (string Name, bool HasChanged)[] fields =
         [
             .. changedTexts.Select(it => ($"texts.{it.Language}", true)).Distinct(),
-            ("topics", !Said.Topics.SequenceEqual(old.Topics)),
-            ("tags", !Said.Tags.SequenceEqual(old.Tags)),
-            ("networks", !Said.Networks.SequenceEqual(old.Networks)),
-            ("audience", Said.Audience != old.Audience),
-            ("picture", Said.Picture != old.Picture),
-            ("pictures", !(Said.Gallery ?? []).SequenceEqual(old.Gallery ?? [])),
+            ("topics", !Hashes.Topics.SequenceEqual(old.Topics)),
+            ("tags", !Hashes.Tags.SequenceEqual(old.Tags)),
+            ("networks", !Hashes.Networks.SequenceEqual(old.Networks)),
+            ("audience", Hashes.Audience != old.Audience),
+            ("picture", Hashes.Picture != old.Picture),
+            ("pictures", !(Hashes.Gallery ?? []).SequenceEqual(old.Gallery ?? [])),
             ("files", hasOtherFiles),
-            ("media", !hasOtherFiles && Said.Attached != old.Attached),
-            ("originalDate", Said.OriginalDate != old.OriginalDate),
-            ("material", Said.Material != old.Material),
+            ("media", !hasOtherFiles && Hashes.Attached != old.Attached),
+            ("originalDate", Hashes.OriginalDate != old.OriginalDate),
+            ("material", Hashes.Material != old.Material),
             .. changedConsents.Select(it => (it.IsMember ? $"members.{it.Id}" : $"centres.{it.Id}", true)),
             ("state", State != before.State),
             ("publishAt", PublishAt != before.PublishAt),
@@ -175,7 +177,7 @@ internal sealed partial record Update
             {
                 State = UpdateState.Draft,
                 Owner = drafted.Owner,
-                Said = drafted.Said,
+                Hashes = drafted.Said,
                 Writings = 1,
                 Revision = 1,
                 Created = drafted.At,
@@ -226,7 +228,7 @@ internal sealed partial record Update
             TextsRedacted redacted => this with
             {
                 Redactions = Redactions.Add(redacted),
-                Said = Said.Without(redacted),
+                Hashes = Hashes.Without(redacted),
             },
             UpdateMerged merged => this with { PublishAt = null, State = UpdateState.Merged, MergedInto = merged.Into },
             UpdateWithdrawn withdrawn when State == UpdateState.Withdrawn => this with

@@ -16,11 +16,11 @@ namespace NetworkBackend.Updates;
 /// <summary>Maps an update's events to state and read-model rows.</summary>
 internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEvent>
 {
-    public string Name => "update";
+    public string GrainTypeName => "update";
 
-    public char Prefix => 'u';
+    public char KeyPrefix => 'u';
 
-    public Update Empty => Update.None;
+    public Update InitialState => Update.None;
 
     public ImmutableArray<string> Tables { get; } =
     [
@@ -38,9 +38,9 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         RemovedNetworks.Table,
     ];
 
-    public ImmutableArray<string> Writing { get; } = ["update.drafted", "update.edited", "update.revised"];
+    public ImmutableArray<string> EditEventTypes { get; } = ["update.drafted", "update.edited", "update.revised"];
 
-    public int SnapshotForm => 8;
+    public int SnapshotFormatVersion => 8;
 
     public Update With(Update state, UpdateEvent change) => state.With(change);
 
@@ -90,12 +90,12 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         };
 
     /// <summary>One event for each revision: the newest one that has the text. The rest are URLs of imported updates.</summary>
-    public IEnumerable<UpdateEvent> ErasedAgain(RepeatedErasure<Update, UpdateEvent> erased)
+    public IEnumerable<UpdateEvent> RepeatedErasureEvents(RepeatedErasure<Update, UpdateEvent> erased)
     {
         Dictionary<string, (int Revision, string Language)> found = new(StringComparer.Ordinal);
         foreach (var (_, after) in erased.History)
         {
-            foreach (var text in after.Said.Texts.Where(it => erased.Hashes.Contains(it.Hash)))
+            foreach (var text in after.Hashes.Texts.Where(it => erased.ErasedTextHashes.Contains(it.Hash)))
             {
                 found[text.Hash] = (after.Revision, text.Language);
             }
@@ -106,12 +106,12 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             .. erased
                 .History.SelectMany(it => it.After.Comments)
                 .Select(it => it.Hash)
-                .Where(it => erased.Hashes.Contains(it))
+                .Where(it => erased.ErasedTextHashes.Contains(it))
                 .Distinct(),
         ];
         var redactions = erased
-            .Hashes.Except(comments)
-            .GroupBy(it => found.TryGetValue(it, out var place) ? place.Revision : erased.Now.Revision)
+            .ErasedTextHashes.Except(comments)
+            .GroupBy(it => found.TryGetValue(it, out var place) ? place.Revision : erased.CurrentState.Revision)
             .OrderBy(it => it.Key)
             .Select(revision => new TextsRedacted(
                 revision.Key,
@@ -123,10 +123,10 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         return comments.Length == 0 ? redactions : [.. redactions, TextsRedacted.Comments([.. comments], erased.At)];
     }
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Update, UpdateEvent> applied) =>
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Update, UpdateEvent> applied) =>
         [applied.After.Owner, .. applied.After.Others.Select(it => it.Id)];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Update, UpdateEvent> applied) =>
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Update, UpdateEvent> applied) =>
         [
             Row(applied),
             .. Variants(applied),
@@ -153,14 +153,14 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         var after = applied.After;
         var id = applied.Id;
         var others = JournalJson.Write(after.Others.WithOwner(after.Owner, after.IsOfMember));
-        var topics = JournalJson.Write(after.Said.Topics);
-        var tags = JournalJson.Write(after.Said.Tags);
-        var networks = JournalJson.Write(after.Said.Networks);
+        var topics = JournalJson.Write(after.Hashes.Topics);
+        var tags = JournalJson.Write(after.Hashes.Tags);
+        var networks = JournalJson.Write(after.Hashes.Networks);
         var audience = after.IsForMembers ? "members" : "public";
         var redactions = JournalJson.Write(
             after.Redactions.Select(it => new Redaction(it.Revision, it.Languages, it.At, null))
         );
-        var material = after.Said.Material is null ? null : JournalJson.Write(after.Said.Material);
+        var material = after.Hashes.Material is null ? null : JournalJson.Write(after.Hashes.Material);
 
         // Only the command that creates the row counts.
         var source = AnnouncementSources.Of(applied);
@@ -169,11 +169,11 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             INSERT INTO update_row (id, version, state, owner, revision, created, dated, published, revised, withdrawn, reason_hash, others, topics, tags, networks,
               audience, redactions, publish_at, imported_from, link_hash, merged_into, picture, attached, material,
               announced_activity, announced_text)
-            VALUES ({id}, {applied.Version}, {after.State.Word()}, {after.Owner.Value}, {after.Revision}, {after.Created}, {after.Dated}, {after.Published},
+            VALUES ({id}, {applied.Version}, {after.State.LowerCaseName()}, {after.Owner.Value}, {after.Revision}, {after.Created}, {after.Dated}, {after.Published},
               {after.Revised}, {after.Withdrawn}, {after.ReasonHash}, {others}, {topics},
               {tags}, {networks}, {audience},
-              {redactions}, {after.PublishAt}, {after.Imported?.Source.Value}, {after.Imported?.LinkHash}, {after.MergedInto?.Value}, {after.Said.Picture?.Value},
-              {after.Said.Attached}, {material},
+              {redactions}, {after.PublishAt}, {after.Imported?.Source.Value}, {after.Imported?.LinkHash}, {after.MergedInto?.Value}, {after.Hashes.Picture?.Value},
+              {after.Hashes.Attached}, {material},
               {source?.Activity?.Value}, {source?.Consultation?.Value})
             ON CONFLICT (id) DO UPDATE SET version = excluded.version, state = excluded.state, revision = excluded.revision, dated = excluded.dated, published = excluded.published,
               revised = excluded.revised, withdrawn = excluded.withdrawn, reason_hash = excluded.reason_hash, others = excluded.others,
@@ -182,14 +182,14 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
               merged_into = excluded.merged_into, picture = excluded.picture, attached = excluded.attached, material = excluded.material
             """
         );
-        return upsert with { IsWhole = true };
+        return upsert with { OverwritesWholeRow = true };
     }
 
     /// <summary>Each revision has its own rows, even if only the URL of an imported post has changed.</summary>
     private static IEnumerable<Statement> Variants(AppliedEvent<Update, UpdateEvent> applied)
     {
         var isSameRevision = applied.Before.Revision == applied.After.Revision;
-        if (isSameRevision && applied.Before.Said.Equals(applied.After.Said))
+        if (isSameRevision && applied.Before.Hashes.Equals(applied.After.Hashes))
         {
             yield break;
         }
@@ -201,7 +201,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             );
         }
 
-        foreach (var (place, text) in applied.After.Said.Texts.Index())
+        foreach (var (place, text) in applied.After.Hashes.Texts.Index())
         {
             yield return Statement.Of(
                 $"""
@@ -242,8 +242,8 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         }
 
         // Networks that were removed get a deletion.
-        var networks = applied.After.Said.Networks;
-        var left = applied.Before.State == UpdateState.Published ? applied.Before.Said.Networks.Except(networks) : [];
+        var networks = applied.After.Hashes.Networks;
+        var left = applied.Before.State == UpdateState.Published ? applied.Before.Hashes.Networks.Except(networks) : [];
         return
         [
             .. networks.Select(network =>
@@ -273,19 +273,19 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             [
                 .. update.Readable.Select(it => new SearchDocumentText(it.Language, it.Hash, Title: null, Text: null)),
             ],
-            Files = update.Said.AllFiles,
+            Files = update.Hashes.AllFiles,
             Centres = [.. update.Centres],
             Members = [.. update.Members],
-            Networks = update.Said.Networks,
-            Topics = update.Said.Topics,
-            Tags = update.Said.Tags,
+            Networks = update.Hashes.Networks,
+            Topics = update.Hashes.Topics,
+            Tags = update.Hashes.Tags,
             Readers = update.IsForMembers ? MembersAndStaffOf(update) : [SearchLabels.Public],
         };
     }
 
     private static ImmutableArray<string> MembersAndStaffOf(Update update) =>
         [
-            .. update.Said.Networks.Select(SearchLabels.MembersOf),
+            .. update.Hashes.Networks.Select(SearchLabels.MembersOf),
             SearchLabels.StaffOf(update.Owner),
             .. update.Others.Select(it => SearchLabels.StaffOf(it.Id)),
         ];

@@ -45,8 +45,8 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        await Journal.Settled(cancellation);
-        var update = Journal.Durable.State;
+        await Journal.WaitUntilSettled(cancellation);
+        var update = Journal.DurableState.State;
         if (Hidden(await ViewerOf(by, cancellation)) is { } hidden)
         {
             return hidden;
@@ -84,8 +84,8 @@ internal sealed partial class UpdateGrain
             return null;
         }
 
-        var current = Journal.Durable;
-        var update = version >= current.Version ? current.State : await Journal.StateAt(version.Value, cancellation);
+        var current = Journal.DurableState;
+        var update = version >= current.Version ? current.State : await Journal.ReadStateAtVersion(version.Value, cancellation);
         return update.Writings;
     }
 

@@ -42,7 +42,7 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        ForgetIfUnknown();
+        DeactivateSoonIfUnknown();
         var activity = await GrainFactory.Activity(source.Activity).Get(command.By, cancellation);
         var open = await GrainFactory.NetworkQueries.OpenToNews(owner, cancellation);
         UpdateContent content = new(

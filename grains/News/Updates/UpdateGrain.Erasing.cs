@@ -27,7 +27,7 @@ internal sealed partial class UpdateGrain
             var writings = (await history.Writings(cancellation)).Select(it => it.Said);
             return before.RedactionOf(picture, writings, reason.Hash, Clock.Now()) is { } redaction
                 ? new(redaction, new([reason], [.. StatementsOf(redaction)]))
-                : new(Decision.AlreadySo, AppendExtras.Silent);
+                : new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
         }
     }
 
@@ -39,7 +39,7 @@ internal sealed partial class UpdateGrain
     {
         var reason = WrittenText.Of("", redaction.Reason);
         var context = await history.TextsOf(redaction.Revision, redaction.Languages, cancellation);
-        var before = Journal.Durable.State;
+        var before = Journal.DurableState.State;
         context = context with { Origins = before.OriginsErasedWith(context.Texts) };
         ImmutableArray<string> hashes =
         [
@@ -62,7 +62,7 @@ internal sealed partial class UpdateGrain
             extras,
             cancellation
         );
-        var wasEdited = Journal.Durable.State.Writings != context.Writings;
+        var wasEdited = Journal.DurableState.State.Writings != context.Writings;
         return new(outcome, IsOutdated: wasEdited || outcome.Refusal == UpdateRefusals.WrittenMeanwhile);
     }
 
@@ -106,7 +106,7 @@ internal sealed partial class UpdateGrain
     /// </summary>
     private async Task EraseMergedCopies()
     {
-        var update = Journal.Durable.State;
+        var update = Journal.DurableState.State;
         if (update.Published is null || update.Redactions.IsEmpty)
         {
             return;

@@ -18,7 +18,7 @@ internal sealed partial class UpdateGrain
             command,
             it => decision.Decide(it),
             Plan,
-            it => (it.Writings, it.State, it.Redactions.Length, it.Said.Networks.Length, it.Comments.LastOrDefault()),
+            it => (it.Writings, it.State, it.Redactions.Length, it.Hashes.Networks.Length, it.Comments.LastOrDefault()),
             cancellation
         );
         if (!outcome.Succeeded)
@@ -38,7 +38,7 @@ internal sealed partial class UpdateGrain
             var texts = decision.TextsOf(after);
             if (!announcement.ErasesEarlier)
             {
-                return new(Decision.AlreadySo, AppendExtras.Silent with { Texts = texts });
+                return new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents with { Texts = texts });
             }
 
             var reason = WrittenText.Of("", ErasedTexts.AfterCorrection);
@@ -46,7 +46,7 @@ internal sealed partial class UpdateGrain
             AppendExtras extras = new(
                 texts.Add(reason),
                 [.. redactions.SelectMany(StatementsOf)],
-                RememberNothing: true
+                SkipsEmptyCommand: true
             );
             return new(redactions.ToImmutableArray<UpdateEvent>(), extras);
         }
@@ -64,7 +64,7 @@ internal sealed partial class UpdateGrain
         }
 
         // A withdrawn announcement cannot be corrected, so nothing of it is kept.
-        var emptied = update with { Said = Update.None.Said };
+        var emptied = update with { Hashes = Update.None.Hashes };
         var earlier = await EarlierRedactions(emptied, revision: null, reasonHash, cancellation);
         var redactions = Array.ConvertAll(earlier, it => it with { OfDrafts = null });
         var comments = await history.CommentsOf(centre: null, cancellation);

@@ -17,7 +17,7 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        ForgetIfUnknown();
+        DeactivateSoonIfUnknown();
         if (Update.CheckMirroring(command.By, post.Draft.Owner) is { } refusal)
         {
             return refusal;
@@ -30,7 +30,7 @@ internal sealed partial class UpdateGrain
         await KeepRemoved(post.Draft.Owner, texts, source: null, post.ExternalId, cancellation);
         for (var attempt = 0; attempt < OptimisticWrite.MostAttempts; attempt++)
         {
-            await Journal.Settled(cancellation);
+            await Journal.WaitUntilSettled(cancellation);
             var outcome = Exists
                 ? await TryCorrect(command, post, sent, cancellation)
                 : await TryCreate(command, post, cancellation);
@@ -45,7 +45,7 @@ internal sealed partial class UpdateGrain
 
     public async Task AssignExternalId(Caller by, string externalId, UpdateId derived, CancellationToken cancellation)
     {
-        await Journal.Settled(cancellation);
+        await Journal.WaitUntilSettled(cancellation);
         var past = await lookup.History(Id, cancellation);
         if (past.Update.Readable.IsEmpty)
         {
@@ -54,7 +54,7 @@ internal sealed partial class UpdateGrain
         }
 
         var identity = WrittenText.Salted(externalId);
-        var extras = AppendExtras.Silent with { Texts = [identity] };
+        var extras = AppendExtras.SkipIfNoEvents with { Texts = [identity] };
         Command command = new(by, $"{Id}:assign:{Guid.CreateVersion7()}", Fingerprint: "");
         var outcome = await Record(
             command,
@@ -74,7 +74,7 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        await Journal.Settled(cancellation);
+        await Journal.WaitUntilSettled(cancellation);
         var past = await lookup.History(Id, cancellation);
         if (Update.CheckExport(past) is { } refusal)
         {
@@ -100,13 +100,13 @@ internal sealed partial class UpdateGrain
     }
 
     public Task<Outcome<UpdateView>> MergeCopy(Command command, UpdateId into, CancellationToken cancellation) =>
-        Record(command, (it, viewer) => it.MergeCopy(viewer, into, Clock.Now()), AppendExtras.Silent, cancellation);
+        Record(command, (it, viewer) => it.MergeCopy(viewer, into, Clock.Now()), AppendExtras.SkipIfNoEvents, cancellation);
 
     public async Task<Outcome<ExternalUpdate>> GetExternal(Caller by, CancellationToken cancellation)
     {
-        await Journal.Settled(cancellation);
-        ForgetIfUnknown();
-        var durable = Journal.Durable;
+        await Journal.WaitUntilSettled(cancellation);
+        DeactivateSoonIfUnknown();
+        var durable = Journal.DurableState;
         if (durable.State.CheckMirroring(by) is { } refusal)
         {
             return refusal;
@@ -119,7 +119,7 @@ internal sealed partial class UpdateGrain
     public Task<Outcome<UpdateView>> WithdrawAtSource(Command command, CancellationToken cancellation)
     {
         var reason = WrittenText.Of("", WithdrawalReasons.AtSource);
-        var extras = AppendExtras.Silent with { Texts = [reason] };
+        var extras = AppendExtras.SkipIfNoEvents with { Texts = [reason] };
         return Record(
             command,
             (it, viewer) => it.WithdrawAtSource(viewer.By, reason.Hash, Clock.Now()),
@@ -167,7 +167,7 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var version = Journal.Durable.Version;
+        var version = Journal.DurableState.Version;
         var past = await lookup.History(Id, cancellation);
         var before = past.Update;
         var isHeldBack = !post.Draft.Publish && !past.AcceptsDraft;
@@ -199,7 +199,7 @@ internal sealed partial class UpdateGrain
     {
         // A file that was deleted, or of which another version is sent, cannot be kept.
         var stored = await history.Content(cancellation);
-        var files = await lookup.Files(past.Update.Owner, past.Update.Said.AllFiles, cancellation);
+        var files = await lookup.Files(past.Update.Owner, past.Update.Hashes.AllFiles, cancellation);
         var sent = await lookup.Files(past.Update.Owner, change.Files ?? [], cancellation);
         files = files.RemoveAll(file => sent.Any(it => it.Address == file.Address && it.Id != file.Id));
         return await TryRevise(command, change, new(past, stored with { Files = files }, by), cancellation);

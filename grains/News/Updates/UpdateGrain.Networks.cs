@@ -23,7 +23,7 @@ internal sealed partial class UpdateGrain
         Task<Outcome<Versioned<Update>>> Remove(StoredText reason)
         {
             var withdrawal = WrittenText.Of("", WithoutNetwork);
-            var extras = AppendExtras.Silent with { Texts = [withdrawal, reason] };
+            var extras = AppendExtras.SkipIfNoEvents with { Texts = [withdrawal, reason] };
             return Record(
                 command,
                 it => it.RemoveNetwork(new(removal.Network, reason.Hash), new(withdrawal.Hash, Clock.Now())),
@@ -35,7 +35,7 @@ internal sealed partial class UpdateGrain
 
     public async Task<Refusal?> AcknowledgeRemoval(Command command, NetworkId network, CancellationToken cancellation)
     {
-        var reasons = Journal.Durable.State.Comments.Where(it => it.Removed == network);
+        var reasons = Journal.DurableState.State.Comments.Where(it => it.Removed == network);
         ImmutableArray<string> hashes = [.. reasons.Select(it => it.Hash)];
         var outcome = await Record(
             command,

@@ -80,7 +80,7 @@ internal sealed partial class UpdateGrain
         texts = reason is null ? texts : texts.Add(reason);
 
         Command command = new(by, $"{Id}:keep-removed", Fingerprint: "");
-        var extras = AppendExtras.Silent with { Texts = identity is null ? texts : texts.Add(identity) };
+        var extras = AppendExtras.SkipIfNoEvents with { Texts = identity is null ? texts : texts.Add(identity) };
         var outcome = await Record(command, it => it.State == UpdateState.Unknown ? events : [], extras, cancellation);
         if (!outcome.Succeeded)
         {

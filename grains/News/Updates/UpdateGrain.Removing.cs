@@ -19,9 +19,9 @@ internal sealed partial class UpdateGrain
 
     public async Task<Outcome<DeletedUpdate>> GetDeleted(Caller by, CancellationToken cancellation)
     {
-        await Journal.Settled(cancellation);
-        ForgetIfUnknown();
-        var durable = Journal.Durable;
+        await Journal.WaitUntilSettled(cancellation);
+        DeactivateSoonIfUnknown();
+        var durable = Journal.DurableState;
         if (durable.State.CheckReadingDeleted(by) is { } refusal)
         {
             return refusal;

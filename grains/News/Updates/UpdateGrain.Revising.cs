@@ -16,7 +16,7 @@ internal sealed partial class UpdateGrain
     private static readonly StoredText fileReplaced = WrittenText.Of("", "Fila er erstattet av en ny versjon.");
 
     public Task<Outcome<UpdateView>> Revise(Command command, UpdateChange change, CancellationToken cancellation) =>
-        OptimisticWrite.Retry(() => TryRevise(command, change, post: null, cancellation));
+        OptimisticWrite.RetryWhileOutdated(() => TryRevise(command, change, post: null, cancellation));
 
     private async Task<WriteAttempt<UpdateView>> TryRevise(
         Command command,
@@ -30,7 +30,7 @@ internal sealed partial class UpdateGrain
             ? await EraseEarlier(command, Decide, revision.Content.Texts, revision: null, cancellation)
             : await Record(command, Decide, ExtrasOf(revision), cancellation);
         await revision.Context.AltTexts.Announce(outcome.Succeeded);
-        return outcome.OutdatedIf(UpdateRefusals.WrittenMeanwhile);
+        return outcome.OutdatedIfRefusedWith(UpdateRefusals.WrittenMeanwhile);
 
         Decision<UpdateEvent> Decide(Update update, UpdateViewer viewer) =>
             revision.Decide(update, viewer, Clock.Now());
@@ -43,14 +43,14 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var before = Journal.Durable.State;
+        var before = Journal.DurableState.State;
         change = await ResolvePictures(change, before, cancellation);
         change = post?.Merge(change) ?? change;
         ImmutableArray<AttachedFile>? files = change.Files is { } ids
             ? await lookup.Files(before.Owner, ids, cancellation)
             : null;
         var context = await lookup.FactsFor(change, before, files, cancellation);
-        MergedContent content = new(await history.Content(cancellation), before.Said, change, files);
+        MergedContent content = new(await history.Content(cancellation), before.Hashes, change, files);
 
         var erasesOnlyFiles = change is { ErasesOldFiles: true, ErasesEarlier: false };
         var invited = change.AskAgain.AddRange(change.Invite ?? []);
@@ -58,7 +58,7 @@ internal sealed partial class UpdateGrain
         var altTexts = change.AltTexts.AddRange(AltTextChange.Of(content.After.Picture, change.PictureAlt));
         var centres = mayPublish ? invited.Add(before.Owner) : invited;
         var replaced = erasesOnlyFiles
-            ? await history.ReplacedBy(content.ApplyTo(before.Said), fileReplaced.Hash, cancellation)
+            ? await history.ReplacedBy(content.ApplyTo(before.Hashes), fileReplaced.Hash, cancellation)
             : null;
         context = context with
         {
@@ -73,7 +73,7 @@ internal sealed partial class UpdateGrain
         var texts = revision.Content.Texts;
         if (revision.Replaced?.Attachments is not { } replaced)
         {
-            return AppendExtras.None with { Texts = texts, RememberNothing = revision.Post is not null };
+            return AppendExtras.None with { Texts = texts, SkipsEmptyCommand = revision.Post is not null };
         }
 
         return new(

@@ -31,7 +31,7 @@ internal sealed partial class UpdateGrain(
 {
     private UpdateId Id => new(IdText);
 
-    protected override DateTimeOffset? NextDue => Journal.Durable.State.Due;
+    protected override DateTimeOffset? NextDue => Journal.DurableState.State.Due;
 
     /// <summary>Nearly every draft has a new id, so reading its stream first would cost a round trip to the database for nothing.</summary>
     async Task IIncomingGrainCallFilter.Invoke(IIncomingGrainCallContext context)
@@ -46,9 +46,9 @@ internal sealed partial class UpdateGrain(
 
     public async Task<Outcome<UpdateView>> Get(Caller by, CancellationToken cancellation)
     {
-        await Journal.Settled(cancellation);
+        await Journal.WaitUntilSettled(cancellation);
         var viewer = await ViewerOf(by, cancellation);
-        var durable = Journal.Durable;
+        var durable = Journal.DurableState;
         return Hidden(viewer) is { } hidden ? hidden : await history.View(Id, durable, by, cancellation);
     }
 
@@ -59,27 +59,27 @@ internal sealed partial class UpdateGrain(
         CancellationToken cancellation
     )
     {
-        await Journal.Settled(cancellation);
+        await Journal.WaitUntilSettled(cancellation);
         if (Hidden(await ViewerOf(by, cancellation)) is { } hidden)
         {
             return hidden;
         }
 
-        var lastHidden = Journal.Durable.State.OldestRevisionFor(by) - 1;
-        return Journal.Durable.State.HasNoTextsFor(by)
+        var lastHidden = Journal.DurableState.State.OldestRevisionFor(by) - 1;
+        return Journal.DurableState.State.HasNoTextsFor(by)
             ? ImmutableArray<RevisionSummary>.Empty
             : await history.Revisions(by, Math.Max(after, lastHidden), limit, cancellation);
     }
 
     public async Task<Outcome<UpdateRevision>> Revision(Caller by, int number, CancellationToken cancellation)
     {
-        await Journal.Settled(cancellation);
+        await Journal.WaitUntilSettled(cancellation);
         if (Hidden(await ViewerOf(by, cancellation)) is { } hidden)
         {
             return hidden;
         }
 
-        if (!Journal.Durable.State.ShowsRevision(by, number))
+        if (!Journal.DurableState.State.ShowsRevision(by, number))
         {
             return UpdateRefusals.NoRevision;
         }
@@ -90,8 +90,8 @@ internal sealed partial class UpdateGrain(
     public async Task<Outcome<UpdateView>> Publish(Command command, CancellationToken cancellation)
     {
         // Networks that a concurrent change adds are checked by that change.
-        var before = Journal.Durable.State;
-        var context = await lookup.Facts(before.Owner, centres: [], before.Said.Networks, cancellation) with
+        var before = Journal.DurableState.State;
+        var context = await lookup.Facts(before.Owner, centres: [], before.Hashes.Networks, cancellation) with
         {
             ClosedCentres = await OwnerIfClosed(command.By, cancellation),
         };
@@ -119,35 +119,35 @@ internal sealed partial class UpdateGrain(
 
     protected override async Task HandleDue(CancellationToken cancellation)
     {
-        var update = Journal.Durable.State;
+        var update = Journal.DurableState.State;
         if (update.PublishAt is null)
         {
             await EraseDeleted(update, cancellation);
             return;
         }
 
-        var context = await lookup.Facts(update.Owner, [], update.Said.Networks, cancellation);
+        var context = await lookup.Facts(update.Owner, [], update.Hashes.Networks, cancellation);
         Command command = new(update.SystemEditor, $"{Id}@{update.PublishAt:O}", "");
         await Record(command, (it, _) => it.PublishAsScheduled(context, Clock.Now()), AppendExtras.None, cancellation);
     }
 
-    protected override Task<Outcome<Versioned<Update>>> Append(
+    protected override Task<Outcome<Versioned<Update>>> AppendDecision(
         Command command,
         Func<Update, Decision<UpdateEvent>> decide,
         AppendExtras extras,
         CancellationToken cancellation
     ) => feeds.Record(Id, Journal, command, decide, extras, cancellation);
 
-    protected override void WhenRecorded(AppendExtras extras)
+    protected override void OnRecorded(AppendExtras extras)
     {
         history.Keep(extras.Texts);
-        base.WhenRecorded(extras);
+        base.OnRecorded(extras);
     }
 
     public Task<Outcome<UpdateView>> Withdraw(Command command, string reason, CancellationToken cancellation)
     {
         var stored = WrittenText.Of("", reason);
-        if (Journal.Durable.State.State == UpdateState.Withdrawn)
+        if (Journal.DurableState.State.State == UpdateState.Withdrawn)
         {
             return CorrectReason(command, stored, cancellation);
         }
@@ -167,7 +167,7 @@ internal sealed partial class UpdateGrain(
         CancellationToken cancellation
     )
     {
-        var outcome = await OptimisticWrite.Retry(() => TryRedact(command, redaction, cancellation));
+        var outcome = await OptimisticWrite.RetryWhileOutdated(() => TryRedact(command, redaction, cancellation));
         if (outcome.Succeeded)
         {
             await EraseMergedCopies();
@@ -178,7 +178,7 @@ internal sealed partial class UpdateGrain(
 
     public async Task<Outcome<UpdateView>> Erase(Command command, string reason, CancellationToken cancellation)
     {
-        var outcome = Journal.Durable.State.IsWithdrawnFor(command)
+        var outcome = Journal.DurableState.State.IsWithdrawnFor(command)
             ? await Get(command.By, cancellation)
             : await Discard(command, reason, cancellation);
 
@@ -221,7 +221,7 @@ internal sealed partial class UpdateGrain(
         return await Record(
             command,
             (it, _) => it.Import(news, from, hashes, Clock.Now()),
-            new([.. stored, .. link is null ? [] : ImmutableArray.Create(link)], [], RememberNothing: true),
+            new([.. stored, .. link is null ? [] : ImmutableArray.Create(link)], [], SkipsEmptyCommand: true),
             cancellation
         );
     }
@@ -229,7 +229,7 @@ internal sealed partial class UpdateGrain(
     public async Task<Outcome<UpdateView>> Merge(Command command, UpdateId into, CancellationToken cancellation)
     {
         var twin = into == Id ? null : (await GrainFactory.Update(into).Get(Caller.Public, cancellation)).Value;
-        var owner = Journal.Durable.State.Owner;
+        var owner = Journal.DurableState.State.Owner;
         var isOfTheCentre =
             twin is { State: UpdateState.Published, Imported: null } && twin.Centres.Any(it => it.Id == owner);
         return await Record(
@@ -245,8 +245,8 @@ internal sealed partial class UpdateGrain(
 
     private Refusal? Hidden(UpdateViewer viewer)
     {
-        ForgetIfUnknown();
-        return Journal.Durable.State.Hidden(viewer);
+        DeactivateSoonIfUnknown();
+        return Journal.DurableState.State.Hidden(viewer);
     }
 
     /// <summary>Looks up the caller's relation to the update, again if the update changed meanwhile, because its audience may have changed.</summary>
@@ -255,9 +255,9 @@ internal sealed partial class UpdateGrain(
         active.Use();
         while (true)
         {
-            var update = Journal.Durable.State;
+            var update = Journal.DurableState.State;
             var viewer = await lookup.ViewerOf(update, by, cancellation);
-            if (ReferenceEquals(update, Journal.Durable.State))
+            if (ReferenceEquals(update, Journal.DurableState.State))
             {
                 return viewer;
             }
@@ -265,7 +265,7 @@ internal sealed partial class UpdateGrain(
     }
 
     private Task<ImmutableArray<OrganisationId>> OwnerIfClosed(Caller by, CancellationToken cancellation) =>
-        GrainFactory.ClosedAmong([Journal.Durable.State.Owner], by, cancellation);
+        GrainFactory.ClosedAmong([Journal.DurableState.State.Owner], by, cancellation);
 
     private async Task<Outcome<UpdateView>> Record(
         Command command,

@@ -33,7 +33,7 @@ internal sealed class UpdateHistory(
 
     /// <summary>The current texts.</summary>
     public Task<UpdateContent> Content(CancellationToken cancellation) =>
-        ReadableTexts().Content(journal.Stream, journal.Durable.State.Said, cancellation);
+        ReadableTexts().Content(journal.Stream, journal.DurableState.State.Hashes, cancellation);
 
     /// <summary>Caches texts that will probably be needed next, except redacted ones.</summary>
     public void Keep(ImmutableArray<StoredText> stored) => texts.Keep(stored);
@@ -49,8 +49,8 @@ internal sealed class UpdateHistory(
         var page = ImmutableArray.CreateBuilder<RevisionSummary>();
         foreach (var (recorded, state) in (await RevisionsAfter(after, cancellation)).Take(limit))
         {
-            var beginnings = await ReadableTexts().Beginnings(journal.Stream, state.Said, cancellation);
-            var writer = recorded.Author();
+            var beginnings = await ReadableTexts().Beginnings(journal.Stream, state.Hashes, cancellation);
+            var writer = recorded.ToAuthorship();
             page.Add(
                 new(
                     state.Revision,
@@ -58,7 +58,7 @@ internal sealed class UpdateHistory(
                     state.Concerns(by) ? writer.Person : null,
                     writer.Organisation,
                     beginnings,
-                    RedactedOf(state.Said)
+                    RedactedOf(state.Hashes)
                 )
             );
         }
@@ -75,9 +75,9 @@ internal sealed class UpdateHistory(
             return null;
         }
 
-        var writer = recorded.Author();
-        var redacted = RedactedOf(state.Said);
-        var content = await ReadableTexts().Content(journal.Stream, state.Said, cancellation);
+        var writer = recorded.ToAuthorship();
+        var redacted = RedactedOf(state.Hashes);
+        var content = await ReadableTexts().Content(journal.Stream, state.Hashes, cancellation);
 
         // Tags stay in the event log, and can have the very name that was erased.
         var shown = redacted.IsEmpty ? content : content with { Tags = [] };
@@ -107,24 +107,24 @@ internal sealed class UpdateHistory(
         HashSet<PictureId> pictures = [];
         HashSet<FileId> files = [];
         var writings = 0;
-        await foreach (var (_, state) in journal.History(cancellation))
+        await foreach (var (_, state) in journal.ReadHistory(cancellation))
         {
             writings = state.Writings;
             if (state.Revision == revision)
             {
-                texts.AddRange(state.Said.Texts.Where(IsRequested));
-                keepsLanguage |= state.Said.Texts.Any(IsKept);
-                pictures.UnionWith(state.Said.PictureIds());
-                attached.UnionWith(state.Said.CaptionHashes());
-                attached.UnionWith(state.Said.Attached is { } names ? [names] : []);
-                files.UnionWith(state.Said.AllFiles);
+                texts.AddRange(state.Hashes.Texts.Where(IsRequested));
+                keepsLanguage |= state.Hashes.Texts.Any(IsKept);
+                pictures.UnionWith(state.Hashes.PictureIds());
+                attached.UnionWith(state.Hashes.CaptionHashes());
+                attached.UnionWith(state.Hashes.Attached is { } names ? [names] : []);
+                files.UnionWith(state.Hashes.AllFiles);
             }
             else if (state.Revision > revision)
             {
-                pictures.ExceptWith(state.Said.PictureIds());
-                attached.ExceptWith(state.Said.CaptionHashes());
-                attached.ExceptWith(state.Said.Attached is { } names ? [names] : []);
-                files.ExceptWith(state.Said.AllFiles);
+                pictures.ExceptWith(state.Hashes.PictureIds());
+                attached.ExceptWith(state.Hashes.CaptionHashes());
+                attached.ExceptWith(state.Hashes.Attached is { } names ? [names] : []);
+                files.ExceptWith(state.Hashes.AllFiles);
             }
         }
 
@@ -143,7 +143,7 @@ internal sealed class UpdateHistory(
 
         bool IsRequested(TextHash text) => languages.IsEmpty || languages.Contains(text.Language);
 
-        bool IsKept(TextHash text) => !IsRequested(text) && !journal.Durable.State.IsRedacted(text.Hash);
+        bool IsKept(TextHash text) => !IsRequested(text) && !journal.DurableState.State.IsRedacted(text.Hash);
     }
 
     /// <summary>The files that the update ever had, with their names, except those of a content; and the number of edits. Without erased ones.</summary>
@@ -156,15 +156,15 @@ internal sealed class UpdateHistory(
         HashSet<string> attached = [];
         HashSet<FileId> files = [];
         var writings = 0;
-        await foreach (var (_, state) in journal.History(cancellation))
+        await foreach (var (_, state) in journal.ReadHistory(cancellation))
         {
             writings = state.Writings;
-            attached.UnionWith(state.Said.Attached is { } names ? [names] : []);
-            files.UnionWith(state.Said.AllFiles);
+            attached.UnionWith(state.Hashes.Attached is { } names ? [names] : []);
+            files.UnionWith(state.Hashes.AllFiles);
         }
 
-        attached.RemoveWhere(it => it == current.Attached || journal.Durable.State.IsRedacted(it));
-        files.ExceptWith(current.AllFiles.Concat(journal.Durable.State.Redactions.SelectMany(it => it.Files ?? [])));
+        attached.RemoveWhere(it => it == current.Attached || journal.DurableState.State.IsRedacted(it));
+        files.ExceptWith(current.AllFiles.Concat(journal.DurableState.State.Redactions.SelectMany(it => it.Files ?? [])));
         return new(new ReplacedAttachments([.. attached], [.. files], reasonHash), writings);
     }
 
@@ -178,8 +178,8 @@ internal sealed class UpdateHistory(
     public async Task<ImmutableArray<(int Revision, ContentHashes Said)>> Writings(CancellationToken cancellation) =>
         [
             .. await journal
-                .History(cancellation)
-                .Select(it => (it.After.Revision, it.After.Said))
+                .ReadHistory(cancellation)
+                .Select(it => (it.After.Revision, it.After.Hashes))
                 .Distinct()
                 .ToListAsync(cancellation),
         ];
@@ -190,11 +190,11 @@ internal sealed class UpdateHistory(
         var versions = await log.VersionsBySource(id, cancellation);
         List<TextHash> written = [];
         var before = Update.None;
-        await foreach (var (recorded, after) in journal.History(cancellation))
+        await foreach (var (recorded, after) in journal.ReadHistory(cancellation))
         {
             if (versions.Contains(recorded.Version))
             {
-                written.AddRange(after.Said.Texts.Except(before.Said.Texts));
+                written.AddRange(after.Hashes.Texts.Except(before.Hashes.Texts));
             }
 
             before = after;
@@ -206,14 +206,14 @@ internal sealed class UpdateHistory(
     /// <summary>The content of a writing; the current one if there is none with that number.</summary>
     public async Task<UpdateContent> ContentOf(int writing, CancellationToken cancellation)
     {
-        await foreach (var (_, state) in journal.History(cancellation))
+        await foreach (var (_, state) in journal.ReadHistory(cancellation))
         {
             if (state.Writings == writing)
             {
-                var content = await ReadableTexts().Content(journal.Stream, state.Said, cancellation);
+                var content = await ReadableTexts().Content(journal.Stream, state.Hashes, cancellation);
                 if (content.Files.IsEmpty)
                 {
-                    return content with { Files = await FilesAfterErasure(state.Said, cancellation) };
+                    return content with { Files = await FilesAfterErasure(state.Hashes, cancellation) };
                 }
 
                 return content;
@@ -227,7 +227,7 @@ internal sealed class UpdateHistory(
     public async Task<ImmutableArray<string>> CommentsOf(OrganisationId? centre, CancellationToken cancellation)
     {
         HashSet<string> found = [];
-        await foreach (var (recorded, state) in journal.History(cancellation))
+        await foreach (var (recorded, state) in journal.ReadHistory(cancellation))
         {
             found.UnionWith(state.Comments.Where(it => centre is null || it.Centre == centre).Select(it => it.Hash));
             if (
@@ -249,11 +249,11 @@ internal sealed class UpdateHistory(
     {
         Queue<ChangeSince> changes = [];
         var before = Update.None;
-        await foreach (var (recorded, after) in journal.History(cancellation))
+        await foreach (var (recorded, after) in journal.ReadHistory(cancellation))
         {
             if (recorded.Version > version)
             {
-                var by = recorded.Author();
+                var by = recorded.ToAuthorship();
                 changes.Enqueue(new(recorded.Type, by.At, by.Person, by.Organisation, after.ChangedSince(before)));
             }
 
@@ -288,7 +288,7 @@ internal sealed class UpdateHistory(
     )
     {
         var revisions = new SortedDictionary<int, (RecordedEvent Event, Update State)>();
-        await foreach (var (recorded, state) in journal.History(cancellation))
+        await foreach (var (recorded, state) in journal.ReadHistory(cancellation))
         {
             if (state.Revision > number && recorded.Type is ("update.drafted" or "update.edited" or "update.revised"))
             {
@@ -306,11 +306,11 @@ internal sealed class UpdateHistory(
     private UpdateTexts ReadableTexts()
     {
         texts.Forget(
-            journal.Durable.State.Redactions.SelectMany(it => it.Hashes).Concat(journal.Durable.State.ErasedDrafts)
+            journal.DurableState.State.Redactions.SelectMany(it => it.Hashes).Concat(journal.DurableState.State.ErasedDrafts)
         );
         return texts;
     }
 
     private ImmutableArray<string> RedactedOf(ContentHashes contentHashes) =>
-        [.. contentHashes.Texts.Where(it => journal.Durable.State.IsRedacted(it.Hash)).Select(it => it.Language)];
+        [.. contentHashes.Texts.Where(it => journal.DurableState.State.IsRedacted(it.Hash)).Select(it => it.Language)];
 }

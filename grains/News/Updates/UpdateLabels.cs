@@ -95,20 +95,20 @@ internal static class UpdateLabels
                 ? update.Others.Where(it => it.Consent == ConsentState.Invited).Select(it => ("asked", it.Id.Value))
                 : [],
             .. update.Unread.Select(it => ("unread", it.Value)),
-            .. update.Said.Topics.Select(it => ("topic", it)),
-            .. update.Said.Material is { } material ? LabelsOf(material, update) : [],
-            .. SuggestedTag.PeopleIn(update.Said.Tags).Select(it => (Criterion.ForWhom, it.Word())),
-            .. update.Said.Tags.Select(it => ("tag", SuggestedTag.KeyOf(it))),
-            .. update.Said.Networks.Select(it => ("network", it.Value)),
+            .. update.Hashes.Topics.Select(it => ("topic", it)),
+            .. update.Hashes.Material is { } material ? LabelsOf(material, update) : [],
+            .. SuggestedTag.PeopleIn(update.Hashes.Tags).Select(it => (Criterion.ForWhom, it.LowerCaseName())),
+            .. update.Hashes.Tags.Select(it => ("tag", SuggestedTag.KeyOf(it))),
+            .. update.Hashes.Networks.Select(it => ("network", it.Value)),
         ];
 
     /// <summary>The labels of materials, which have a list of their own. Those for nobody in particular are for everybody.</summary>
     private static IEnumerable<(string Kind, string Value)> LabelsOf(Material material, Update update) =>
         [
             ("material", AnyMaterial),
-            ("material", material.Kind.Word()),
+            ("material", material.Kind.LowerCaseName()),
             .. (material.ForWhom.IsEmpty ? [.. Enum.GetValues<ForWhom>()] : material.ForWhom).Select(it =>
-                (Criterion.ForWhom, it.Word())
+                (Criterion.ForWhom, it.LowerCaseName())
             ),
             .. update.Readable.Select(it => ("language", it.Language)),
         ];

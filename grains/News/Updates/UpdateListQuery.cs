@@ -50,7 +50,7 @@ internal sealed class UpdateListQuery
         }
         else if (filter.State is { } state)
         {
-            Require($"u.state = {_where.Value(state.Word())}", isByState);
+            Require($"u.state = {_where.AddParameter(state.LowerCaseName())}", isByState);
         }
 
         See(visible, by);
@@ -62,12 +62,12 @@ internal sealed class UpdateListQuery
 
         if (filter.Owner is { } owner)
         {
-            Require($"u.owner = {_where.Value(owner.Value)}", usesIndex: first is null);
+            Require($"u.owner = {_where.AddParameter(owner.Value)}", usesIndex: first is null);
         }
 
-        _where.When($"{dated} >=", filter.From ?? filter.Selection.From);
-        _where.When($"{dated} <", filter.To ?? filter.Selection.To);
-        _where.When($"({dated}, {id}) <", before?.Dated, before?.Id.Value);
+        _where.AddIfGiven($"{dated} >=", filter.From ?? filter.Selection.From);
+        _where.AddIfGiven($"{dated} <", filter.To ?? filter.Selection.To);
+        _where.AddIfGiven($"({dated}, {id}) <", before?.Dated, before?.Id.Value);
 
         if (filter.Owner is null && !labels.Any(it => it.AdmitsMembers))
         {
@@ -76,17 +76,17 @@ internal sealed class UpdateListQuery
 
         if (!filter.NotAnnouncing.IsDefaultOrEmpty)
         {
-            var activities = string.Join(", ", filter.NotAnnouncing.Select(it => _where.Value(it.Value)));
+            var activities = string.Join(", ", filter.NotAnnouncing.Select(it => _where.AddParameter(it.Value)));
             _where.Add($"COALESCE(u.announced_activity NOT IN ({activities}), TRUE)");
         }
 
-        var most = _where.Value((long)limit);
+        var most = _where.AddParameter((long)limit);
         var pages = Array.ConvertAll(sources, it =>
             $"SELECT u.* FROM {it} {_where} ORDER BY {dated} DESC, {id} DESC LIMIT {most}"
         );
         var merged = string.Join(" UNION ", pages.Select(it => $"SELECT * FROM ({it}) page"));
         IsEmpty = visible == Visibility.Nothing || labels.Any(it => it.Values.IsEmpty);
-        Statement = _where.Of(
+        Statement = _where.ToStatement(
             $"""
             SELECT u.id AS id, u.version AS version, u.state AS state, u.owner AS owner, u.revision AS revision, u.created AS created, u.published AS published,
               u.revised AS revised, u.withdrawn AS withdrawn, u.others AS others, u.topics AS topics, u.tags AS tags, u.networks AS networks, u.audience AS audience, u.redactions AS redactions,
@@ -132,8 +132,8 @@ internal sealed class UpdateListQuery
     /// <summary>The labels, those that are likely to be the most selective first.</summary>
     private static IEnumerable<Criterion> LabelsOf(UpdateFilter filter) =>
         Criterion.ForEach(
-            ("material", filter.Material?.Word() ?? (filter.IsMaterial ? UpdateLabels.AnyMaterial : null)),
-            ("for", filter.ForWhom?.Word()),
+            ("material", filter.Material?.LowerCaseName() ?? (filter.IsMaterial ? UpdateLabels.AnyMaterial : null)),
+            ("for", filter.ForWhom?.LowerCaseName()),
             ("language", filter.Language),
             ("asked", filter.AskedCentre?.Value),
             ("unread", filter.UnreadBy?.Value),
@@ -144,16 +144,16 @@ internal sealed class UpdateListQuery
         );
 
     private string WithLabel(string kind, string value) =>
-        $"update_label l CROSS JOIN update_row u WHERE l.kind = '{kind}' AND l.value = {_where.Value(value)} AND u.id = l.update_id AND";
+        $"update_label l CROSS JOIN update_row u WHERE l.kind = '{kind}' AND l.value = {_where.AddParameter(value)} AND u.id = l.update_id AND";
 
     private void Require(string condition, bool usesIndex) =>
-        _where.Add(usesIndex ? condition : Conditions.Residual(condition));
+        _where.Add(usesIndex ? condition : Conditions.WithoutIndex(condition));
 
     private void See(Visibility visible, Caller by)
     {
         if (visible == Visibility.PublicOrForCaller)
         {
-            var caller = _where.Value(by.Organisation!.Value.Value);
+            var caller = _where.AddParameter(by.Organisation!.Value.Value);
             _where.Add(
                 $"""
                 (({Public}) OR EXISTS (SELECT 1 FROM update_label p WHERE p.update_id = u.id AND p.kind = 'party' AND p.value = {caller})
@@ -174,7 +174,7 @@ internal sealed class UpdateListQuery
         }
 
         // An operator has no organisation, and acts for every centre.
-        var own = by.Organisation is { } organisation ? _where.Value(organisation.Value) : null;
+        var own = by.Organisation is { } organisation ? _where.AddParameter(organisation.Value) : null;
         var isInvited = own is null ? "1 = 1" : $"i.value = {own}";
         var isOwner = own is null ? "1 = 1" : $"u.owner = {own}";
         List<string> readable = [$"({Public})"];
@@ -196,7 +196,7 @@ internal sealed class UpdateListQuery
     /// <summary>Leaves out what no centre stands behind, unless the caller's organisation owns it or was invited.</summary>
     private void RequireCentre(OrganisationId? caller)
     {
-        var orParty = caller is { } own ? $"OR (b.kind = 'party' AND b.value = {_where.Value(own.Value)})" : "";
+        var orParty = caller is { } own ? $"OR (b.kind = 'party' AND b.value = {_where.AddParameter(own.Value)})" : "";
         // With EXISTS, PostgreSQL would read every member to build a hash table.
         _where.Add(
             $"""

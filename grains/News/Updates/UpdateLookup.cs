@@ -67,8 +67,8 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
     )
     {
         var publishes = change.Then is { IsNow: true } && before.State != UpdateState.Published;
-        var networks = change.Networks ?? before.Said.Networks;
-        var networksToCheck = publishes ? networks : [.. networks.Except(before.Said.Networks)];
+        var networks = change.Networks ?? before.Hashes.Networks;
+        var networksToCheck = publishes ? networks : [.. networks.Except(before.Hashes.Networks)];
         return await Facts(before.Owner, change.Invite ?? [], networksToCheck, cancellation) with
         {
             LacksMember = await LacksMember(change.InviteMembers, cancellation),
@@ -106,7 +106,7 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
         var history = PostHistory.Of(events);
 
         // Deleting an only picture leaves no event in the update.
-        if (history.Update.Said.Picture is { } lead && !(await grains.Picture(lead).Get(cancellation)).Succeeded)
+        if (history.Update.Hashes.Picture is { } lead && !(await grains.Picture(lead).Get(cancellation)).Succeeded)
         {
             return history with { HasErasures = true };
         }
@@ -146,7 +146,7 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
                 && !update.Concerns(by)
                 && by.MayReadUpdates()
                 && by is { Organisation: { } organisation, Role: >= Role.Reader }
-                && await grains.NetworkQueries.IsMember(update.Said.Networks, organisation, cancellation)
+                && await grains.NetworkQueries.IsMember(update.Hashes.Networks, organisation, cancellation)
         );
 
     /// <summary>True if one of the organisations is no member organisation.</summary>
@@ -156,7 +156,7 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
     /// <summary>A client may send back the list that it has read, although one of these pictures was deleted.</summary>
     private static IEnumerable<PictureId> NewPictures(UpdateChange change, Update before)
     {
-        var added = (change.Pictures ?? []).Select(it => it.Id).Except(before.Said.PictureIds());
+        var added = (change.Pictures ?? []).Select(it => it.Id).Except(before.Hashes.PictureIds());
         return change.Picture is { } lead ? added.Prepend(lead).Distinct() : added;
     }
 }

@@ -10,8 +10,8 @@ internal static class UpdateMedia
 {
     public static ImmutableArray<Statement> PictureRows(AppliedEvent<Update, UpdateEvent> applied)
     {
-        var before = (applied.Before.Said.PictureIds(), AudienceOf(applied.Before));
-        var after = (applied.After.Said.PictureIds(), AudienceOf(applied.After));
+        var before = (applied.Before.Hashes.PictureIds(), AudienceOf(applied.Before));
+        var after = (applied.After.Hashes.PictureIds(), AudienceOf(applied.After));
         return PictureUses.Rows("update", applied.Id, before, after);
     }
 
@@ -22,8 +22,8 @@ internal static class UpdateMedia
             return [];
         }
 
-        var before = (applied.Before.Said.AllFiles, AudienceOf(applied.Before));
-        var after = (applied.After.Said.AllFiles, AudienceOf(applied.After));
+        var before = (applied.Before.Hashes.AllFiles, AudienceOf(applied.Before));
+        var after = (applied.After.Hashes.AllFiles, AudienceOf(applied.After));
         return FileUses.Rows("update", applied.Id, before, after, areEarlierPublic: true);
     }
 

@@ -94,7 +94,7 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
         return new(
             Id: new UpdateId(row.Text("id")),
             Version: row.Long("version"),
-            State: row.Value<UpdateState>("state"),
+            State: row.ReadEnum<UpdateState>("state"),
             Owner: owner,
             Revision: (int)row.Long("revision"),
             Content: new(
@@ -102,7 +102,7 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
                 Strings(row, "topics"),
                 Strings(row, "tags"),
                 JournalJson.Read<ImmutableArray<NetworkId>>(row.Text("networks")),
-                row.Value<Audience>("audience"),
+                row.ReadEnum<Audience>("audience"),
                 row.IdOrNull<PictureId>("picture")
             )
             {

@@ -45,7 +45,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
             .. Removal.OfList(InvitationEnded, before.Others.Select(it => it.Id), after.Others.Select(it => it.Id)),
             .. Removal.Lost(ConsentEnded, before.Others.Parties, after.Others.Parties),
             .. Removal.Regained(ConsentEnded, before.Accepted, after.Accepted),
-            .. Removal.OfList(NetworkRemoved, before.Said.Networks, after.Said.Networks),
+            .. Removal.OfList(NetworkRemoved, before.Hashes.Networks, after.Hashes.Networks),
             .. after.State == UpdateState.Published
                 ? []
                 : Removal.When(Unscheduled, before.PublishAt is null, after.PublishAt is null),
@@ -70,7 +70,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
                 when state.State is not (UpdateState.Unknown or UpdateState.Withdrawn or UpdateState.Deleted) =>
                 new UpdateWithdrawn(RemovalContext.Reason.Hash, context.Now, AtSource: true),
             MirroringEnded when state is { State: not UpdateState.Unknown, External: not { IsTakenOver: true } } =>
-                state.WritingOf(state.Said, context.Now),
+                state.WritingOf(state.Hashes, context.Now),
             Deleted => state.Delete(state.SystemEditor, context.Now),
             Unscheduled => state.Unschedule(state.SystemEditor),
             Delayed when state.PublishAt < removal.TimeAt(0) => new PublicationScheduled(removal.TimeAt(0)),
@@ -90,9 +90,9 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
     {
         string?[] shown =
         [
-            state.Said.Attached,
-            .. state.Said.Texts.Select(it => it.Hash),
-            .. state.Said.CaptionHashes(),
+            state.Hashes.Attached,
+            .. state.Hashes.Texts.Select(it => it.Hash),
+            .. state.Hashes.CaptionHashes(),
         ];
         return shown.Intersect(hashes).Any() ? state.Owner : null;
     }
@@ -110,12 +110,12 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
 
     private static Decision<UpdateEvent> Leave(Update update, NetworkId network, DateTimeOffset now)
     {
-        if (!update.Said.Networks.Contains(network))
+        if (!update.Hashes.Networks.Contains(network))
         {
             return Decision.AlreadySo;
         }
 
-        var contentHashes = update.Said with { Networks = update.Said.Networks.Remove(network) };
+        var contentHashes = update.Hashes with { Networks = update.Hashes.Networks.Remove(network) };
         return update.WritingOf(contentHashes, now);
     }
 }

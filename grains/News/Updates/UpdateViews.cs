@@ -24,8 +24,8 @@ internal static class UpdateViews
         var isForOwner = isFull && by.MayReadFor(update.Owner);
         var hidesContent = update.State == UpdateState.Merged && !isFull;
         var content = hidesContent
-            ? new(Texts: [], Topics: [], Tags: [], Networks: [], update.Said.Audience)
-            : await texts.Content(stream, update.Said, cancellation);
+            ? new(Texts: [], Topics: [], Tags: [], Networks: [], update.Hashes.Audience)
+            : await texts.Content(stream, update.Hashes, cancellation);
         var invited = isFull ? await Answers(update, by, stream, texts, cancellation) : update.Others;
         var reason = update.ReasonHash is { } reasonHash ? await texts.Body(stream, reasonHash, cancellation) : null;
         var link = update.Imported?.LinkHash is { } linkHash ? await texts.Body(stream, linkHash, cancellation) : null;

@@ -10,24 +10,24 @@ namespace NetworkBackend.Centres;
 /// <summary>Tells the journal how to store the events of a centre, and how the audit log describes them.</summary>
 internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEvent>
 {
-    public string Name => "centre";
+    public string GrainTypeName => "centre";
 
-    public char Prefix => 'o';
+    public char KeyPrefix => 'o';
 
-    public Centre Empty => Centre.None;
+    public Centre InitialState => Centre.None;
 
     public ImmutableArray<string> Tables { get; } =
     ["organisation", "centre_row", FormerRegions.Table, "change", PictureUses.Table, SearchDocument.Table];
 
-    public ImmutableArray<string> Writing { get; } = ["centre.created", "centre.changed"];
+    public ImmutableArray<string> EditEventTypes { get; } = ["centre.created", "centre.changed"];
 
-    public EventTexts Texts { get; } = EventTexts.At([.. CentreProfileFields.All.ErasablePaths("profile"), "reason"]);
+    public EventTexts TextLocations { get; } = EventTexts.AtPaths([.. CentreProfileFields.All.ErasablePaths("profile"), "reason"]);
 
-    public int SnapshotForm => 1;
+    public int SnapshotFormatVersion => 1;
 
     public bool HasOutbox => true;
 
-    public string? MessageFor(Centre before, Centre after) =>
+    public string? OutboxMessageFor(Centre before, Centre after) =>
         CentreOutbox.MessageFor(before.Profile, after.Profile)
         ?? CentreOutbox.MessageFor(before.Closing, after.Closing);
 
@@ -48,10 +48,10 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
     /// Repeats an erasure after a restore. If the backup is older than the correction, this erases the current profile
     /// too, and the centre gets its id as its name.
     /// </summary>
-    public IEnumerable<CentreEvent> ErasedAgain(RepeatedErasure<Centre, CentreEvent> erased)
+    public IEnumerable<CentreEvent> RepeatedErasureEvents(RepeatedErasure<Centre, CentreEvent> erased)
     {
-        yield return new CentreRedacted(erased.Hashes, erased.Reason.Body);
-        if (erased.Now.Profile is { Name: "" } profile)
+        yield return new CentreRedacted(erased.ErasedTextHashes, erased.Reason.Body);
+        if (erased.CurrentState.Profile is { Name: "" } profile)
         {
             yield return new CentreChanged(
                 CentreProfileFields.All.Erase(profile) with
@@ -63,7 +63,7 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
         }
     }
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Centre, CentreEvent> applied) => [new(applied.Id)];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Centre, CentreEvent> applied) => [new(applied.Id)];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Centre, CentreEvent> applied) => [.. CentreRows.Of(applied)];
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Centre, CentreEvent> applied) => [.. CentreRows.Of(applied)];
 }

@@ -36,7 +36,7 @@ internal sealed class CentreGrain(
         CancellationToken cancellation
     )
     {
-        var stored = Journal.Durable.State.Profile?.Contact ?? CentreContact.None;
+        var stored = Journal.DurableState.State.Profile?.Contact ?? CentreContact.None;
         var shown = (await GrainFactory.CentreQueries.Shown(Id, cancellation))?.Profile.Contact ?? CentreContact.None;
         var (contact, forHours) = HoursContact.Edited(profile.Contact ?? CentreContact.None, shown, stored);
         var saved = await Write(command, profile with { Contact = contact }, pictureAlt, erasesEarlier, cancellation);
@@ -84,10 +84,10 @@ internal sealed class CentreGrain(
     }
 
     public async Task<Outcome<CentreView>> Get(CancellationToken cancellation) =>
-        await Current(cancellation) is { } current ? View(current) : CentreRefusals.NotFound;
+        await LoadCurrent(cancellation) is { } current ? View(current) : CentreRefusals.NotFound;
 
     public async Task<bool> IsClosed(CancellationToken cancellation) =>
-        await Current(cancellation) is { State.Closing: not null };
+        await LoadCurrent(cancellation) is { State.Closing: not null };
 
     public async Task<Outcome<CentreView>> Close(
         Command command,
@@ -109,9 +109,9 @@ internal sealed class CentreGrain(
     public async Task<Outcome<CentreView>> Reopen(Command command, CancellationToken cancellation) =>
         (await Record(command, it => it.Reopen(command.By), AppendExtras.None, cancellation)).Select(View);
 
-    protected override void WhenRecorded(AppendExtras extras)
+    protected override void OnRecorded(AppendExtras extras)
     {
-        base.WhenRecorded(extras);
+        base.OnRecorded(extras);
         GrainFactory.HouseWatch.LookNow(CancellationToken.None).Ignore();
     }
 
@@ -131,7 +131,7 @@ internal sealed class CentreGrain(
         }
 
         profile = await WithoutComputedHours(profile, cancellation);
-        var storedLogo = Journal.Durable.State.Profile?.Logo;
+        var storedLogo = Journal.DurableState.State.Profile?.Logo;
         var isLogoForeign = await GrainFactory.IsForeignLogo(by, profile.Logo, storedLogo, cancellation);
         var alt = await AltTextChange.Find(GrainFactory, by, profile.Picture, pictureAlt, cancellation);
         var isNameTaken = !isLogoForeign && await IsNameTaken(by, profile.Name, cancellation);
@@ -153,7 +153,7 @@ internal sealed class CentreGrain(
         picture is { Value.Length: > 0 } id && (await GrainFactory.Picture(id).Get(cancellation)).Value?.Owner != Id;
 
     private async Task<bool> IsNameTaken(Caller by, string name, CancellationToken cancellation) =>
-        Journal.Durable.State.NeedsUnusedName(by, name) && await names.IsOfMemberOrNetwork(name, cancellation);
+        Journal.DurableState.State.NeedsUnusedName(by, name) && await names.IsOfMemberOrNetwork(name, cancellation);
 
     /// <summary>Clients send back what they read, including the computed summary of the opening hours. Stored as text, it would go stale.</summary>
     private async Task<CentreProfile> WithoutComputedHours(CentreProfile profile, CancellationToken cancellation)

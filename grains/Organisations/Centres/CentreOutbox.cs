@@ -32,12 +32,12 @@ internal sealed partial class CentreOutbox(IGrainFactory grains, TimeProvider cl
     /// <summary>Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest. Never throws.</summary>
     public Task DispatchSoon(OrganisationId id, IJournal<Centre, CentreEvent> journal, CancellationToken cancellation)
     {
-        if (journal.Outbox.IsEmpty)
+        if (journal.UndeliveredMessages.IsEmpty)
         {
             return Task.CompletedTask;
         }
 
-        return _dispatcher.DispatchSoon(
+        return _dispatcher.DispatchAndWaitBriefly(
             journal,
             (version, message) => Tell(id, version, message),
             e => DeliveryFailed(e, id),

@@ -40,15 +40,15 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
         CancellationToken cancellation
     )
     {
-        Conditions where = new(("id >", after), ("kind =", kind?.Word()), ("region =", region));
+        Conditions where = new(("id >", after), ("kind =", kind?.LowerCaseName()), ("region =", region));
         if (closed is { } isClosed)
         {
-            where.Add(Conditions.Residual(isClosed ? "closing IS NOT NULL" : "closing IS NULL"));
+            where.Add(Conditions.WithoutIndex(isClosed ? "closing IS NOT NULL" : "closing IS NULL"));
         }
 
         return readModel.Query(
-            where.Of(
-                $"SELECT id, version, profile, closing FROM centre_row WHERE {where} ORDER BY id LIMIT {where.Value((long)limit)}"
+            where.ToStatement(
+                $"SELECT id, version, profile, closing FROM centre_row WHERE {where} ORDER BY id LIMIT {where.AddParameter((long)limit)}"
             ),
             View,
             cancellation
@@ -64,7 +64,7 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
             $"""
             SELECT id FROM offering_row WHERE owner = {centre.Value} AND state IN ('Published', 'Paused')
             UNION ALL SELECT id FROM activity_row WHERE owner = {centre.Value} AND ends > {clock.GetUtcNow()}
-              AND state IN ({ActivityState.Confirmed.Word()}, {ActivityState.Open.Word()}, {ActivityState.Full.Word()}, {ActivityState.Postponed.Word()})
+              AND state IN ({ActivityState.Confirmed.LowerCaseName()}, {ActivityState.Open.LowerCaseName()}, {ActivityState.Full.LowerCaseName()}, {ActivityState.Postponed.LowerCaseName()})
             """,
             row => row.Text("id"),
             cancellation
@@ -82,7 +82,7 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
         CancellationToken cancellation
     ) =>
         readModel.Query(
-            Statements.In("SELECT id FROM centre_row WHERE closing IS NOT NULL AND id IN", ids.Select(it => it.Value)),
+            Statements.WithInList("SELECT id FROM centre_row WHERE closing IS NOT NULL AND id IN", ids.Select(it => it.Value)),
             row => new OrganisationId(row.Text("id")),
             cancellation
         );
@@ -125,11 +125,11 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
 
     private Task<ImmutableArray<CentreView>> Shown(Conditions where, int limit, CancellationToken cancellation) =>
         readModel.Query(
-            where.Of(
+            where.ToStatement(
                 $"""
                 SELECT c.id AS id, c.version AS version, c.profile AS profile, c.closing AS closing, h.hours AS hours
                 FROM centre_row c LEFT JOIN opening_hours h ON h.centre = c.id
-                WHERE {where} ORDER BY c.id LIMIT {where.Value((long)limit)}
+                WHERE {where} ORDER BY c.id LIMIT {where.AddParameter((long)limit)}
                 """
             ),
             row =>

@@ -53,7 +53,7 @@ internal static class CentreRows
         return Statement.Of(
             $"""
             INSERT INTO centre_row (id, version, kind, region, profile, closing)
-            VALUES ({id}, {version}, {profile.Kind.Word()}, {profile.Region}, {profileJson}, {closingJson})
+            VALUES ({id}, {version}, {profile.Kind.LowerCaseName()}, {profile.Region}, {profileJson}, {closingJson})
             ON CONFLICT (id) DO UPDATE SET version = excluded.version, kind = excluded.kind, region = excluded.region,
               profile = excluded.profile, closing = excluded.closing
             """

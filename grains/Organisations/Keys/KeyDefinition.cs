@@ -7,15 +7,15 @@ namespace NetworkBackend.Keys;
 
 internal sealed class KeyDefinition : IAggregateDefinition<ApiKey, KeyEvent>
 {
-    public string Name => "key";
+    public string GrainTypeName => "key";
 
-    public char Prefix => 'k';
+    public char KeyPrefix => 'k';
 
-    public ApiKey Empty => ApiKey.None;
+    public ApiKey InitialState => ApiKey.None;
 
     public ImmutableArray<string> Tables { get; } = ["key_row"];
 
-    public int SnapshotForm => 4;
+    public int SnapshotFormatVersion => 4;
 
     public ApiKey With(ApiKey state, KeyEvent change) => state.With(change);
 
@@ -30,7 +30,7 @@ internal sealed class KeyDefinition : IAggregateDefinition<ApiKey, KeyEvent>
         };
 
     /// <summary>Without the hash, and without the label that events of earlier releases have.</summary>
-    public KeyEvent Shown(KeyEvent change)
+    public KeyEvent WithoutSensitiveFields(KeyEvent change)
     {
         if (change is not KeyIssued issued)
         {
@@ -45,10 +45,10 @@ internal sealed class KeyDefinition : IAggregateDefinition<ApiKey, KeyEvent>
         };
     }
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<ApiKey, KeyEvent> applied) =>
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<ApiKey, KeyEvent> applied) =>
         applied.After.Request?.Organisation is { } organisation ? [organisation] : [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<ApiKey, KeyEvent> applied) =>
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<ApiKey, KeyEvent> applied) =>
         [
             Statement.Of(
                 $"""

@@ -78,7 +78,7 @@ internal sealed class KeyGrain(
     )
     {
         // Checks the permission before the successor is issued. The decision itself follows below.
-        var key = Journal.Durable.State;
+        var key = Journal.DurableState.State;
         if (
             key.Successor != successor
             && key.Rotate(command.By, Id, successor, overlap, clock.Now()).Refusal is { } refusal
@@ -130,8 +130,8 @@ internal sealed class KeyGrain(
         CancellationToken cancellation
     )
     {
-        var link = Journal.Durable.State;
-        ForgetIfUnknown();
+        var link = Journal.DurableState.State;
+        DeactivateSoonIfUnknown();
 
         var role = await PersonsRole(link.Request, cancellation);
         if (link.Successor != session && link.SignIn(presented, session, role, clock.Now()).Refusal is { } refusal)
@@ -167,8 +167,8 @@ internal sealed class KeyGrain(
 
     public async Task<Outcome<SignInLinkTarget>> LinkTarget(string presented, CancellationToken cancellation)
     {
-        var link = Journal.Durable.State;
-        ForgetIfUnknown();
+        var link = Journal.DurableState.State;
+        DeactivateSoonIfUnknown();
 
         var role = await PersonsRole(link.Request, cancellation);
         var found = link.LinkTarget(presented, role, clock.Now());
@@ -223,8 +223,8 @@ internal sealed class KeyGrain(
 
     public async Task<Outcome<string>> Passkey(CancellationToken cancellation)
     {
-        var key = Journal.Durable.State;
-        ForgetIfUnknown();
+        var key = Journal.DurableState.State;
+        DeactivateSoonIfUnknown();
 
         var role = await PersonsRole(key.Request, cancellation);
         return key.ValidPasskey(role, clock.Now());
@@ -237,8 +237,8 @@ internal sealed class KeyGrain(
         CancellationToken cancellation
     )
     {
-        var key = Journal.Durable.State;
-        ForgetIfUnknown();
+        var key = Journal.DurableState.State;
+        DeactivateSoonIfUnknown();
 
         var role = await PersonsRole(key.Request, cancellation);
         if (key.ValidPasskey(role, clock.Now()).Refusal is { } refusal)
@@ -252,8 +252,8 @@ internal sealed class KeyGrain(
 
     public async Task<Outcome<KeyView>> Current(Caller by, CancellationToken cancellation)
     {
-        var key = Journal.Durable.State;
-        ForgetIfUnknown();
+        var key = Journal.DurableState.State;
+        DeactivateSoonIfUnknown();
 
         return key.Request is not null && by.Key == Id
             ? await WithLabel(key.View(Id, secret: null, issuedBy: null), cancellation)
@@ -262,8 +262,8 @@ internal sealed class KeyGrain(
 
     public async Task<Outcome<Caller>> Authenticate(string presented, CancellationToken cancellation)
     {
-        var key = Journal.Durable.State;
-        ForgetIfUnknown();
+        var key = Journal.DurableState.State;
+        DeactivateSoonIfUnknown();
 
         var access = await PersonsAccess(key.Request, cancellation);
         var outcome = key.Authenticate(Id, presented, access?.Role, clock.GetUtcNow());
@@ -328,7 +328,7 @@ internal sealed class KeyGrain(
     ) =>
         outcome.Then(current =>
             WithLabel(
-                current.State.View(Id, Journal.Durable.State.Revoked is null ? secret : null, command.By.Person),
+                current.State.View(Id, Journal.DurableState.State.Revoked is null ? secret : null, command.By.Person),
                 cancellation
             )
         );

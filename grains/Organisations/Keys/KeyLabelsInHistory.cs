@@ -23,7 +23,7 @@ internal sealed class KeyLabelsInHistory(IReadModel readModel) : IErasableDetail
         }
 
         var rows = await readModel.Query(
-            Statements.In("SELECT id, label FROM key_label WHERE id IN", keys),
+            Statements.WithInList("SELECT id, label FROM key_label WHERE id IN", keys),
             row => (Id: row.Text("id"), Label: row.Text("label")),
             cancellation
         );

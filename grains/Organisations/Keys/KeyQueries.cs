@@ -36,7 +36,7 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
             ("k.id >", after)
         );
         return await readModel.Query(
-            where.Of($"{Select} WHERE {where} ORDER BY k.id LIMIT {where.Value((long)limit)}"),
+            where.ToStatement($"{Select} WHERE {where} ORDER BY k.id LIMIT {where.AddParameter((long)limit)}"),
             View,
             cancellation
         );

@@ -8,20 +8,20 @@ namespace NetworkBackend.Members;
 /// <summary>Tells the journal how to store the events of a member, and how the audit log describes them.</summary>
 internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEvent>
 {
-    public string Name => "member";
+    public string GrainTypeName => "member";
 
-    public char Prefix => 'o';
+    public char KeyPrefix => 'o';
 
-    public Member Empty => Member.None;
+    public Member InitialState => Member.None;
 
     public ImmutableArray<string> Tables { get; } =
     ["organisation", "organisation_number", "member_row", "network_count", "change", PictureUses.Table];
 
-    public ImmutableArray<string> Writing { get; } = ["member.created", "member.changed"];
+    public ImmutableArray<string> EditEventTypes { get; } = ["member.created", "member.changed"];
 
-    public EventTexts Texts { get; } = EventTexts.At([.. MemberProfileFields.All.ErasablePaths("profile")]);
+    public EventTexts TextLocations { get; } = EventTexts.AtPaths([.. MemberProfileFields.All.ErasablePaths("profile")]);
 
-    public int SnapshotForm => 1;
+    public int SnapshotFormatVersion => 1;
 
     public Member With(Member state, MemberEvent change) => state.With(change);
 
@@ -35,13 +35,13 @@ internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEven
         };
 
     /// <summary>Repeats an erasure after a restore. Erased texts are read as empty, so the profile is recorded again without them.</summary>
-    public IEnumerable<MemberEvent> ErasedAgain(RepeatedErasure<Member, MemberEvent> erased) =>
+    public IEnumerable<MemberEvent> RepeatedErasureEvents(RepeatedErasure<Member, MemberEvent> erased) =>
         [
-            new MemberRedacted(erased.Hashes),
-            new MemberChanged(MemberProfileFields.All.KeepOmitted(erased.Now.Profile!, stored: null)),
+            new MemberRedacted(erased.ErasedTextHashes),
+            new MemberChanged(MemberProfileFields.All.KeepOmitted(erased.CurrentState.Profile!, stored: null)),
         ];
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Member, MemberEvent> applied) => [new(applied.Id)];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Member, MemberEvent> applied) => [new(applied.Id)];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Member, MemberEvent> applied) => [.. MemberRows.Of(applied)];
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Member, MemberEvent> applied) => [.. MemberRows.Of(applied)];
 }

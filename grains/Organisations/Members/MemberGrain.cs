@@ -23,9 +23,9 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
         {
             OrganisationNumber = profile.OrganisationNumber is { } number ? OrganisationNumber.Normalise(number) : null,
         };
-        var storedLogo = Journal.Durable.State.Profile?.Logo;
+        var storedLogo = Journal.DurableState.State.Profile?.Logo;
         var isLogoForeign = await GrainFactory.IsForeignLogo(command.By, profile.Logo, storedLogo, cancellation);
-        var needsUnusedName = Journal.Durable.State.NeedsUnusedName(command.By, profile.Name);
+        var needsUnusedName = Journal.DurableState.State.NeedsUnusedName(command.By, profile.Name);
         var isNameTaken = needsUnusedName && await names.IsTaken(profile.Name, cancellation);
         MemberContext context = new(isNameTaken, isLogoForeign);
 
@@ -50,17 +50,17 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
 
             return decision with
             {
-                Personal = [NetworkNames.RequireUnused(profile.Name, Id)],
+                ExtraStatements = [NetworkNames.RequireUnused(profile.Name, Id)],
             };
         }
     }
 
     public async Task<Outcome<MemberView>> Get(CancellationToken cancellation) =>
-        await Current(cancellation) is { } current ? View(current) : MemberRefusals.NotFound;
+        await LoadCurrent(cancellation) is { } current ? View(current) : MemberRefusals.NotFound;
 
-    protected override void WhenRecorded(AppendExtras extras)
+    protected override void OnRecorded(AppendExtras extras)
     {
-        base.WhenRecorded(extras);
+        base.OnRecorded(extras);
         GrainFactory.HouseWatch.LookNow(CancellationToken.None).Ignore();
     }
 

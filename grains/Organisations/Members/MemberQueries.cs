@@ -12,8 +12,8 @@ internal sealed class MemberQueries(IReadModel readModel) : Grain, IMemberQuerie
     {
         Conditions where = new(("kind =", kind), ("id >", after));
         return readModel.Query(
-            where.Of(
-                $"SELECT id, version, profile FROM member_row WHERE {where} ORDER BY id LIMIT {where.Value((long)limit)}"
+            where.ToStatement(
+                $"SELECT id, version, profile FROM member_row WHERE {where} ORDER BY id LIMIT {where.AddParameter((long)limit)}"
             ),
             row => new MemberView(
                 new(row.Text("id")),
@@ -40,7 +40,7 @@ internal sealed class MemberQueries(IReadModel readModel) : Grain, IMemberQuerie
     )
     {
         var known = await readModel.Query(
-            Statements.In("SELECT id FROM organisation WHERE id IN", ids.Select(it => it.Value)),
+            Statements.WithInList("SELECT id FROM organisation WHERE id IN", ids.Select(it => it.Value)),
             row => row.Text("id"),
             cancellation
         );

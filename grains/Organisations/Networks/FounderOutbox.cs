@@ -19,7 +19,7 @@ internal sealed partial class FounderOutbox(IGrainFactory grains, TimeProvider c
     ) =>
         _dispatcher.DispatchAll(
             journal,
-            (_, _) => Appoint(id, journal.Durable.State.Founder!.Value),
+            (_, _) => Appoint(id, journal.DurableState.State.Founder!.Value),
             e => DeliveryFailed(e, id),
             cancellation
         );

@@ -112,7 +112,7 @@ internal sealed record Membership
     /// <summary>Gives an active member another role.</summary>
     public Decision<MembershipEvent> ChangeRole(MembershipContext context, string role, DateOnly today) =>
         AssignRole(context, role, since: null, today)
-            .Unless(State == MembershipState.Active ? null : MembershipRefusals.NotFound);
+            .UnlessRefused(State == MembershipState.Active ? null : MembershipRefusals.NotFound);
 
     /// <summary>The network records the organisation's yes. It can take that back also after its last day.</summary>
     public Decision<MembershipEvent> RecordYes(MembershipContext context, RecordedYes yes) =>

@@ -7,15 +7,15 @@ namespace NetworkBackend.Networks;
 /// <summary>Tells the journal how to store the events of a membership, and how the audit log describes them.</summary>
 internal sealed class MembershipDefinition : IAggregateDefinition<Membership, MembershipEvent>
 {
-    public string Name => "membership";
+    public string GrainTypeName => "membership";
 
-    public char Prefix => 'm';
+    public char KeyPrefix => 'm';
 
-    public Membership Empty => Membership.None;
+    public Membership InitialState => Membership.None;
 
     public ImmutableArray<string> Tables { get; } = ["membership_row", "network_count", "change"];
 
-    public int SnapshotForm => 2;
+    public int SnapshotFormatVersion => 2;
 
     public Membership With(Membership state, MembershipEvent change) => state.With(change);
 
@@ -37,10 +37,10 @@ internal sealed class MembershipDefinition : IAggregateDefinition<Membership, Me
         };
     }
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Membership, MembershipEvent> applied) =>
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Membership, MembershipEvent> applied) =>
         [new(SplitId(applied.Id).Member)];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Membership, MembershipEvent> applied) =>
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Membership, MembershipEvent> applied) =>
         [.. MembershipRows.Of(applied)];
 
     public static (string Network, string Member) SplitId(string id)

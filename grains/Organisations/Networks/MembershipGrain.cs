@@ -34,12 +34,12 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
         var outcome = await Record(
             command,
             it => it.Sync(context, role, since, Today),
-            AppendExtras.Silent,
+            AppendExtras.SkipIfNoEvents,
             cancellation
         );
         var (result, after) = outcome switch
         {
-            { Succeeded: false } => (SyncResult.Refused, Journal.Durable.State),
+            { Succeeded: false } => (SyncResult.Refused, Journal.DurableState.State),
             { Position: 0 } => (SyncResult.Unchanged, outcome.Value!.State),
             _ => await Recorded(outcome.Position, context.IsOperator, cancellation),
         };
@@ -86,7 +86,7 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
 
         return decision with
         {
-            Personal = [MembershipRows.RequireOtherCoordinator(Network, Member)],
+            ExtraStatements = [MembershipRows.RequireOtherCoordinator(Network, Member)],
         };
     }
 
@@ -108,7 +108,7 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
         CancellationToken cancellation
     )
     {
-        await foreach (var (recorded, after) in Journal.History(cancellation))
+        await foreach (var (recorded, after) in Journal.ReadHistory(cancellation))
         {
             if (recorded.Position == position)
             {

@@ -44,7 +44,7 @@ internal static class MembershipRows
         return Statement.Of(
             $"""
             INSERT INTO membership_row (network, member, version, role, state, took_part, membership)
-            VALUES ({network}, {member}, {version}, {membership.Role}, {membership.State.Word()}, {tookPart}, {json})
+            VALUES ({network}, {member}, {version}, {membership.Role}, {membership.State.LowerCaseName()}, {tookPart}, {json})
             ON CONFLICT (network, member) DO UPDATE SET version = excluded.version, role = excluded.role,
               state = excluded.state, took_part = excluded.took_part, membership = excluded.membership
             """

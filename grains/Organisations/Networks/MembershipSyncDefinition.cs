@@ -6,15 +6,15 @@ namespace NetworkBackend.Networks;
 
 internal sealed class MembershipSyncDefinition : IAggregateDefinition<MembershipSync, SyncEvent>
 {
-    public string Name => "membership-sync";
+    public string GrainTypeName => "membership-sync";
 
-    public char Prefix => 's';
+    public char KeyPrefix => 's';
 
-    public MembershipSync Empty => MembershipSync.None;
+    public MembershipSync InitialState => MembershipSync.None;
 
     public ImmutableArray<string> Tables { get; } = [];
 
-    public int SnapshotForm => 1;
+    public int SnapshotFormatVersion => 1;
 
     public MembershipSync With(MembershipSync state, SyncEvent change) => state.With(change);
 
@@ -32,7 +32,7 @@ internal sealed class MembershipSyncDefinition : IAggregateDefinition<Membership
     }
 
     /// <summary>Empty, because the changes appear in the history of each membership.</summary>
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<MembershipSync, SyncEvent> happened) => [];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<MembershipSync, SyncEvent> happened) => [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<MembershipSync, SyncEvent> happened) => [];
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<MembershipSync, SyncEvent> happened) => [];
 }

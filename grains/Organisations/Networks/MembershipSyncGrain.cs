@@ -38,7 +38,7 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
             return begun.Refusal;
         }
 
-        var results = journal.Durable.State.Results ?? await Apply(command, entries, cancellation);
+        var results = journal.DurableState.State.Results ?? await Apply(command, entries, cancellation);
         if (results.Any(it => it.Code == CommonRefusals.InProgress.Code))
         {
             return CommonRefusals.InProgress; // another activation is applying the list

@@ -10,24 +10,24 @@ namespace NetworkBackend.Networks;
 /// <summary>Tells the journal how to store the events of a network, and how the audit log describes them.</summary>
 internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkEvent>
 {
-    public string Name => "network";
+    public string GrainTypeName => "network";
 
-    public char Prefix => 'n';
+    public char KeyPrefix => 'n';
 
-    public Network Empty => Network.None;
+    public Network InitialState => Network.None;
 
     public ImmutableArray<string> Tables { get; } = ["network_row", "change", PictureUses.Table, SearchDocument.Table];
 
-    public ImmutableArray<string> Writing { get; } = ["network.created", "network.changed"];
+    public ImmutableArray<string> EditEventTypes { get; } = ["network.created", "network.changed"];
 
-    public EventTexts Texts { get; } = EventTexts.At([.. NetworkProfileFields.All.ErasablePaths("profile")]);
+    public EventTexts TextLocations { get; } = EventTexts.AtPaths([.. NetworkProfileFields.All.ErasablePaths("profile")]);
 
-    public int SnapshotForm => 1;
+    public int SnapshotFormatVersion => 1;
 
     public bool HasOutbox => true;
 
     /// <summary>The message is empty, because <see cref="FounderOutbox"/> reads the founder from the state.</summary>
-    public string? MessageFor(Network before, Network after) => before.Founder == after.Founder ? null : "{}";
+    public string? OutboxMessageFor(Network before, Network after) => before.Founder == after.Founder ? null : "{}";
 
     public Network With(Network state, NetworkEvent change) => state.With(change);
 
@@ -41,13 +41,13 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
         };
 
     /// <summary>Repeats an erasure after a restore. Erased texts are read as empty, so the profile is recorded again without them.</summary>
-    public IEnumerable<NetworkEvent> ErasedAgain(RepeatedErasure<Network, NetworkEvent> erased) =>
+    public IEnumerable<NetworkEvent> RepeatedErasureEvents(RepeatedErasure<Network, NetworkEvent> erased) =>
         [
-            new NetworkRedacted(erased.Hashes),
-            new NetworkChanged(NetworkProfileFields.All.KeepOmitted(erased.Now.Profile!, stored: null)),
+            new NetworkRedacted(erased.ErasedTextHashes),
+            new NetworkChanged(NetworkProfileFields.All.KeepOmitted(erased.CurrentState.Profile!, stored: null)),
         ];
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Network, NetworkEvent> applied) => [];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Network, NetworkEvent> applied) => [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Network, NetworkEvent> applied) => [.. NetworkRows.Of(applied)];
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Network, NetworkEvent> applied) => [.. NetworkRows.Of(applied)];
 }

@@ -44,7 +44,7 @@ internal sealed class NetworkGrain(
             var decision = network.Put(by, profile, context);
             if (by is { Role: Role.Leader, Organisation: { } caller } && network.IsRenamedBy(profile))
             {
-                return decision with { Personal = [NetworkNames.RequireUnused(profile.Name, Id, caller)] };
+                return decision with { ExtraStatements = [NetworkNames.RequireUnused(profile.Name, Id, caller)] };
             }
 
             return decision;
@@ -54,12 +54,12 @@ internal sealed class NetworkGrain(
     public Task<bool> Tell(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
 
     public async Task<Outcome<NetworkView>> Get(CancellationToken cancellation) =>
-        await Current(cancellation) is { } current ? View(current) : NetworkRefusals.NotFound;
+        await LoadCurrent(cancellation) is { } current ? View(current) : NetworkRefusals.NotFound;
 
     private async Task<NetworkContext> LoadContext(Caller by, NetworkProfile profile, CancellationToken cancellation)
     {
         var closed = await GrainFactory.ClosedAmong(by.Organisation is { } own ? [own] : [], by, cancellation);
-        var storedLogo = Journal.Durable.State.Profile?.Logo;
+        var storedLogo = Journal.DurableState.State.Profile?.Logo;
         return new(
             Today: Oslo.DayOf(clock.GetUtcNow()),
             Coordinates: await GrainFactory.MayActFor(by, Id, cancellation),

@@ -30,7 +30,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
 
     public Task<ImmutableArray<NetworkView>> National(CancellationToken cancellation) =>
         readModel.Query(
-            $"SELECT id, version, profile FROM network_row WHERE kind = {NetworkKind.National.Word()} ORDER BY id",
+            $"SELECT id, version, profile FROM network_row WHERE kind = {NetworkKind.National.LowerCaseName()} ORDER BY id",
             ReadNetwork,
             cancellation
         );
@@ -107,7 +107,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     public async Task<ImmutableArray<NetworkId>> Missing(ImmutableArray<NetworkId> ids, CancellationToken cancellation)
     {
         var known = await readModel.Query(
-            Statements.In("SELECT id FROM network_row WHERE id IN", ids.Select(it => it.Value)),
+            Statements.WithInList("SELECT id FROM network_row WHERE id IN", ids.Select(it => it.Value)),
             row => row.Text("id"),
             cancellation
         );
@@ -121,7 +121,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     )
     {
         var views = await readModel.Query(
-            Statements.In("SELECT id, version, profile FROM network_row WHERE id IN", ids.Select(it => it.Value)),
+            Statements.WithInList("SELECT id, version, profile FROM network_row WHERE id IN", ids.Select(it => it.Value)),
             ReadNetwork,
             cancellation
         );
@@ -264,7 +264,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         CancellationToken cancellation
     ) =>
         readModel.Query(
-            Statements.In(
+            Statements.WithInList(
                 "SELECT network, role FROM membership_row WHERE member = @p0 AND state = 'active' AND network IN",
                 ids.Select(it => it.Value),
                 organisation.Value
@@ -284,21 +284,21 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         var by = filter.SeenBy ?? Caller.System;
         var own = by.Role >= Role.Reader ? by.Organisation : null;
         var seesAll = by.IsOperator || (own is not null && await Coordinates(network, own.Value, cancellation));
-        where.When("network =", network.Value);
+        where.AddIfGiven("network =", network.Value);
         if (seesAll || filter.State == MembershipState.Active)
         {
-            where.When("state =", filter.State?.Word());
-            where.When("role =", filter.Role);
+            where.AddIfGiven("state =", filter.State?.LowerCaseName());
+            where.AddIfGiven("role =", filter.Role);
         }
         else
         {
             FilterForOutsider(where, filter, own);
         }
 
-        var query = where.Of(
+        var query = where.ToStatement(
             $"""
             SELECT member, version, membership FROM membership_row
-            WHERE {where} ORDER BY member LIMIT {where.Value((long)limit)}
+            WHERE {where} ORDER BY member LIMIT {where.AddParameter((long)limit)}
             """
         );
         return await readModel.Query(query, Shown, cancellation);
@@ -315,14 +315,14 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     /// <summary>Filters by the state and role that are shown. The stored ones would give an application away.</summary>
     private static void FilterForOutsider(Conditions where, MembershipFilter filter, OrganisationId? own)
     {
-        var isShownAsStored = $"state = 'active' OR member = {where.Value(own?.Value ?? "")}";
+        var isShownAsStored = $"state = 'active' OR member = {where.AddParameter(own?.Value ?? "")}";
         where.Add($"({isShownAsStored} OR took_part)");
-        where.When($"CASE WHEN {isShownAsStored} THEN state ELSE 'left' END =", filter.State?.Word());
+        where.AddIfGiven($"CASE WHEN {isShownAsStored} THEN state ELSE 'left' END =", filter.State?.LowerCaseName());
         if (filter.Role is { } role)
         {
-            var formerRole = where.Value($"%\"tookPartAs\":\"{role}\"%");
+            var formerRole = where.AddParameter($"%\"tookPartAs\":\"{role}\"%");
             where.Add(
-                $"CASE WHEN {isShownAsStored} THEN role = {where.Value(role)} ELSE membership LIKE {formerRole} END"
+                $"CASE WHEN {isShownAsStored} THEN role = {where.AddParameter(role)} ELSE membership LIKE {formerRole} END"
             );
         }
     }

@@ -43,7 +43,7 @@ internal static class NetworkRows
         return Statement.Of(
             $"""
             INSERT INTO network_row (id, version, profile, name_key, kind)
-            VALUES ({id}, {version}, {JournalJson.Write(profile)}, {nameKey}, {profile.Kind.Word()})
+            VALUES ({id}, {version}, {JournalJson.Write(profile)}, {nameKey}, {profile.Kind.LowerCaseName()})
             ON CONFLICT (id) DO UPDATE SET version = excluded.version, profile = excluded.profile,
               name_key = excluded.name_key, kind = excluded.kind
             """

@@ -43,7 +43,7 @@ internal static class RemovedNetworks
             return Decision.AlreadySo;
         }
 
-        return new([acknowledged], Refusal: null) { Personal = erasure };
+        return new([acknowledged], Refusal: null) { ExtraStatements = erasure };
     }
 
     public static IEnumerable<Removal> Steps(

@@ -70,7 +70,7 @@ internal sealed class DoorQueries(IReadModel readModel, IHouseSource copy) : Gra
         Conditions where = new(("centre =", centre?.Value));
         var today = Oslo.DayOf(now);
         var lines = await readModel.Query(
-            where.Of($"SELECT centre, hours FROM opening_hours WHERE {where}"),
+            where.ToStatement($"SELECT centre, hours FROM opening_hours WHERE {where}"),
             row =>
                 HoursSummary.Of(JournalJson.Read<CentreHours>(row.Text("hours")), today) is { } text
                     ? new HoursLine(new(row.Text("centre")), text)
@@ -83,6 +83,6 @@ internal sealed class DoorQueries(IReadModel readModel, IHouseSource copy) : Gra
     public async Task<DoorForecast> Forecast(DateTimeOffset now, CancellationToken cancellation) =>
         Forecasts.Of((await copy.Current(cancellation)).Houses.Values, now);
 
-    private async Task<Street> StreetAt(DateTimeOffset now, CancellationToken cancellation) =>
+    private async Task<OpenCentres> StreetAt(DateTimeOffset now, CancellationToken cancellation) =>
         (await copy.Current(cancellation)).StreetAt(now);
 }

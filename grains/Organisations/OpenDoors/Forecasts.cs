@@ -9,25 +9,25 @@ internal static class Forecasts
     /// <summary>With a margin for a renewal that comes late.</summary>
     private static readonly TimeSpan reach = DoorForecast.TrustedFor + (2 * DoorForecast.RenewedAfter);
 
-    public static DoorForecast Of(IEnumerable<House> centres, DateTimeOffset now)
+    public static DoorForecast Of(IEnumerable<CentreWithHours> centres, DateTimeOffset now)
     {
-        House[] houses = [.. centres.OrderBy(it => it.Id.Value, StringComparer.Ordinal)];
+        CentreWithHours[] houses = [.. centres.OrderBy(it => it.Id.Value, StringComparer.Ordinal)];
         var today = Oslo.DayOf(now);
         return new(
             [.. Moments(houses, now)],
             now + reach,
-            new Street(houses.Select(InDoubt), now).Doors,
+            new OpenCentres(houses.Select(InDoubt), now).Doors,
             [.. houses.Select(it => Of(it, today))]
         );
     }
 
     /// <summary>A door that stays the same is the same object in the next moment, so that it is sent and kept once.</summary>
-    private static IEnumerable<DoorsFromMoment> Moments(House[] houses, DateTimeOffset now)
+    private static IEnumerable<DoorsFromMoment> Moments(CentreWithHours[] houses, DateTimeOffset now)
     {
         Dictionary<OrganisationId, Door> last = [];
         for (var at = now; at < now + reach; )
         {
-            Street street = new(houses, at);
+            OpenCentres street = new(houses, at);
             yield return new(at, [.. street.Doors.Select(Shared)]);
             at = street.ChangesAt;
         }
@@ -37,7 +37,7 @@ internal static class Forecasts
     }
 
     /// <summary>Without a check, the hours name no next opening either.</summary>
-    private static House InDoubt(House house)
+    private static CentreWithHours InDoubt(CentreWithHours house)
     {
         if (house.Hours is { Visits: not Visits.NoVisits } hours)
         {
@@ -47,7 +47,7 @@ internal static class Forecasts
         return house;
     }
 
-    private static CentreForecast Of(House house, DateOnly today)
+    private static CentreForecast Of(CentreWithHours house, DateOnly today)
     {
         var latitude = house.Place?.Latitude;
         var longitude = house.Place?.Longitude;

@@ -10,17 +10,17 @@ namespace NetworkBackend.OpenDoors;
 /// <summary>Maps the events of opening hours to state and read-model rows.</summary>
 internal sealed class HoursDefinition : IAggregateDefinition<OpeningHours, HoursEvent>
 {
-    public string Name => "hours";
+    public string GrainTypeName => "hours";
 
-    public char Prefix => 'o';
+    public char KeyPrefix => 'o';
 
-    public OpeningHours Empty => OpeningHours.None;
+    public OpeningHours InitialState => OpeningHours.None;
 
     public ImmutableArray<string> Tables { get; } = ["opening_hours", "change", Deadlines.Table];
 
-    public ImmutableArray<string> Writing { get; } = ["hours.written", "hours.checked"];
+    public ImmutableArray<string> EditEventTypes { get; } = ["hours.written", "hours.checked"];
 
-    public int SnapshotForm => 1;
+    public int SnapshotFormatVersion => 1;
 
     public OpeningHours With(OpeningHours state, HoursEvent change) => state.With(change);
 
@@ -34,9 +34,9 @@ internal sealed class HoursDefinition : IAggregateDefinition<OpeningHours, Hours
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<OpeningHours, HoursEvent> applied) => [new(applied.Id)];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<OpeningHours, HoursEvent> applied) => [new(applied.Id)];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<OpeningHours, HoursEvent> applied) =>
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<OpeningHours, HoursEvent> applied) =>
         [
             Statement.Of(
                 $"""

@@ -21,7 +21,7 @@ internal sealed class HoursGrain(
 {
     private OrganisationId Id => new(IdText);
 
-    protected override DateTimeOffset? NextDue => Journal.Durable.State.Hours?.Week.ForgetsAt;
+    protected override DateTimeOffset? NextDue => Journal.DurableState.State.Hours?.Week.ForgetsAt;
 
     private DateOnly Today => Oslo.DayOf(Clock.GetUtcNow());
 
@@ -30,7 +30,7 @@ internal sealed class HoursGrain(
         var isCentre = Exists || (await GrainFactory.CentreQueries.Missing([Id], cancellation)).IsEmpty;
         if (OpeningHours.CheckOwner(isCentre) is { } ownerRefusal)
         {
-            ForgetIfUnknown();
+            DeactivateSoonIfUnknown();
             return ownerRefusal;
         }
 
@@ -53,7 +53,7 @@ internal sealed class HoursGrain(
         );
         if (contact?.Refusal is { } refusal)
         {
-            ForgetIfUnknown();
+            DeactivateSoonIfUnknown();
             return refusal;
         }
 
@@ -63,7 +63,7 @@ internal sealed class HoursGrain(
             AppendExtras.None with
             {
                 Texts = texts,
-                Personal = [ErasedTexts.EraseOthers(Journal.Stream, texts.Select(it => it.Hash))],
+                ExtraStatements = [ErasedTexts.EraseOthers(Journal.Stream, texts.Select(it => it.Hash))],
             },
             cancellation
         );
@@ -73,7 +73,7 @@ internal sealed class HoursGrain(
     public async Task<Refusal?> Validate(Caller by, CentreHours hours, CancellationToken cancellation)
     {
         HoursContext context = new(hours, await Stored(cancellation));
-        return Journal.Durable.State.Put(by, Id, HoursTexts.Hashed(hours), Today, context).Refusal;
+        return Journal.DurableState.State.Put(by, Id, HoursTexts.Hashed(hours), Today, context).Refusal;
     }
 
     public async Task<Outcome<HoursView>> AddException(
@@ -100,12 +100,12 @@ internal sealed class HoursGrain(
             await Record(
                 command,
                 it => it.Follow(right.MadeIn(centre.Value.Version)),
-                AppendExtras.Silent,
+                AppendExtras.SkipIfNoEvents,
                 cancellation
             );
         }
 
-        ForgetIfUnknown();
+        DeactivateSoonIfUnknown();
         return centre;
     }
 
@@ -113,7 +113,7 @@ internal sealed class HoursGrain(
     {
         // One version of the centre can bring two messages: what the profile has anew, and what staff have confirmed.
         var id = $"hours:{Id}:follow@{changed.CentreVersion}:{changed.Telephone}:{changed.Address}";
-        return Record(new(Caller.System, id, ""), it => it.Follow(changed), AppendExtras.Silent, cancellation);
+        return Record(new(Caller.System, id, ""), it => it.Follow(changed), AppendExtras.SkipIfNoEvents, cancellation);
     }
 
     public async Task<Outcome<HoursView>> Check(Command command, CancellationToken cancellation)
@@ -124,7 +124,7 @@ internal sealed class HoursGrain(
     }
 
     public async Task<Outcome<HoursView>> Get(CancellationToken cancellation) =>
-        await Current(cancellation) is { } current ? await View(current, cancellation) : HoursRefusals.NotFound;
+        await LoadCurrent(cancellation) is { } current ? await View(current, cancellation) : HoursRefusals.NotFound;
 
     public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)
     {
@@ -134,17 +134,17 @@ internal sealed class HoursGrain(
         }
     }
 
-    protected override void WhenRecorded(AppendExtras extras)
+    protected override void OnRecorded(AppendExtras extras)
     {
-        base.WhenRecorded(extras);
+        base.OnRecorded(extras);
         GrainFactory.HouseWatch.LookNow(CancellationToken.None).Ignore();
     }
 
     /// <summary>Forgets days that differed long ago, with their reasons.</summary>
     protected override async Task HandleDue(CancellationToken cancellation)
     {
-        var version = Journal.Durable.Version;
-        var hours = Journal.Durable.State.Hours!;
+        var version = Journal.DurableState.Version;
+        var hours = Journal.DurableState.State.Hours!;
         var today = Today;
         var kept = HoursTexts.In(hours with { Week = hours.Week.KeptOn(today) });
         await Record(
@@ -152,7 +152,7 @@ internal sealed class HoursGrain(
             it => it.Tidy(today),
             AppendExtras.None with
             {
-                Personal = [ErasedTexts.EraseOthers(Journal.Stream, kept)],
+                ExtraStatements = [ErasedTexts.EraseOthers(Journal.Stream, kept)],
             },
             cancellation
         );
@@ -174,15 +174,15 @@ internal sealed class HoursGrain(
             return null;
         }
 
-        await Journal.Refresh(cancellation);
-        var (state, version) = Journal.Durable;
+        await Journal.ReadNewEvents(cancellation);
+        var (state, version) = Journal.DurableState;
         var change = HoursContact.ChangeIn(sent, HoursContact.Shown(state.Hours, await ProfileContact(cancellation)));
         if (change == ContactChange.None || await store.FindCommand(command.Id, cancellation) is not null)
         {
             return null;
         }
 
-        var refusal = decide(state).Refusal ?? CommonRefusals.IfStale(command, version);
+        var refusal = decide(state).Refusal ?? CommonRefusals.CheckExpectedVersion(command, version);
         if (refusal is not null)
         {
             return refusal;
@@ -193,7 +193,7 @@ internal sealed class HoursGrain(
     }
 
     private async Task<CentreHours?> Stored(CancellationToken cancellation) =>
-        await Current(cancellation) is { } current
+        await LoadCurrent(cancellation) is { } current
             ? await HoursTexts.Read(store, Journal.Stream, current.State.Hours!, cancellation)
             : null;
 

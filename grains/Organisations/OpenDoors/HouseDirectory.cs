@@ -16,7 +16,7 @@ internal interface IHouseSource
 /// <param name="houses">The centres.</param>
 /// <param name="walkInsAt">What the agenda has in each house for the rest of a day.</param>
 internal sealed class HouseDirectory(
-    IEnumerable<House> houses,
+    IEnumerable<CentreWithHours> houses,
     Func<DateTimeOffset, ILookup<OrganisationId, WalkInItem>> walkInsAt
 )
 {
@@ -25,19 +25,19 @@ internal sealed class HouseDirectory(
     /// <summary>For the coming week. For a Sunday, each page asks all centres without finding one open.</summary>
     private readonly ConcurrentDictionary<(OrganisationId Centre, DateOnly Day), ImmutableArray<Opening>> hours = new();
 
-    private Street? street;
+    private OpenCentres? street;
 
-    public FrozenDictionary<OrganisationId, House> Houses { get; } = houses.ToFrozenDictionary(it => it.Id);
+    public FrozenDictionary<OrganisationId, CentreWithHours> Houses { get; } = houses.ToFrozenDictionary(it => it.Id);
 
     /// <summary>All doors at a moment. They are computed again only when one of them says something else.</summary>
-    public Street StreetAt(DateTimeOffset now)
+    public OpenCentres StreetAt(DateTimeOffset now)
     {
         if (street is { } known && known.IsRightAt(now))
         {
             return known;
         }
 
-        Street computed = new(Houses.Values.OrderBy(it => it.Id.Value, StringComparer.Ordinal), now, walkInsAt(now));
+        OpenCentres computed = new(Houses.Values.OrderBy(it => it.Id.Value, StringComparer.Ordinal), now, walkInsAt(now));
         street = computed;
         return computed;
     }

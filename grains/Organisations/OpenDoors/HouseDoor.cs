@@ -9,7 +9,7 @@ internal static class HouseDoor
     /// <param name="house">The centre.</param>
     /// <param name="items">What people can just come to in the house for the rest of the day.</param>
     /// <param name="now">The moment.</param>
-    public static Door At(House house, IEnumerable<WalkInItem> items, DateTimeOffset now)
+    public static Door At(CentreWithHours house, IEnumerable<WalkInItem> items, DateTimeOffset now)
     {
         var door = ByHours(house, now);
         if (door.State == DoorState.Open || ItemToName(items, now) is not { } item)
@@ -27,7 +27,7 @@ internal static class HouseDoor
         };
     }
 
-    private static Door ByHours(House house, DateTimeOffset now)
+    private static Door ByHours(CentreWithHours house, DateTimeOffset now)
     {
         var (state, opening, next, changesAt) = DoorDays.At(house.Hours, now);
         Door door = new(

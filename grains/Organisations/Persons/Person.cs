@@ -273,7 +273,7 @@ internal sealed record Person
         }
 
         Decision<PersonEvent> confirmed = new SignInAddressConfirmed(address);
-        return confirmed with { Personal = SignInAddressRows.Confirm(id, address, now) };
+        return confirmed with { ExtraStatements = SignInAddressRows.Confirm(id, address, now) };
     }
 
     /// <summary>Also withdraws a pending address, which has no event.</summary>
@@ -293,7 +293,7 @@ internal sealed record Person
 
         var hasAddress = SignInAddresses.Any(it => it.Organisation == organisation);
         Decision<PersonEvent> decision = hasAddress ? new SignInAddressRevoked(organisation) : Decision.AlreadySo;
-        return decision with { Personal = [SignInAddressRows.Revoke(id, organisation)] };
+        return decision with { ExtraStatements = [SignInAddressRows.Revoke(id, organisation)] };
     }
 
     /// <param name="localIssuers">The issuers whose identities all count for this organisation only.</param>
@@ -324,7 +324,7 @@ internal sealed record Person
     {
         Decision<PersonEvent> signedOut = new SignedOutEverywhere(account.Organisation, keptSession);
         var address = SignInAddressRows.Revoke(account.Person, account.Organisation);
-        return signedOut with { Personal = [address, Persons.Identities.Unlink(account)] };
+        return signedOut with { ExtraStatements = [address, Persons.Identities.Unlink(account)] };
     }
 
     /// <summary>The organisation and role for which the person acts. They must choose one if they act for several.</summary>

@@ -6,15 +6,15 @@ namespace NetworkBackend.Persons;
 
 internal sealed class PersonDefinition : IAggregateDefinition<Person, PersonEvent>
 {
-    public string Name => "person";
+    public string GrainTypeName => "person";
 
-    public char Prefix => 'p';
+    public char KeyPrefix => 'p';
 
-    public Person Empty => Person.None;
+    public Person InitialState => Person.None;
 
     public ImmutableArray<string> Tables { get; } = ["authority_row"];
 
-    public int SnapshotForm => 5;
+    public int SnapshotFormatVersion => 5;
 
     public Person With(Person state, PersonEvent change) => state.With(change);
 
@@ -40,7 +40,7 @@ internal sealed class PersonDefinition : IAggregateDefinition<Person, PersonEven
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Person, PersonEvent> applied) =>
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Person, PersonEvent> applied) =>
         applied.Change switch
         {
             PersonRegistered { For: { } organisation } => [organisation],
@@ -57,7 +57,7 @@ internal sealed class PersonDefinition : IAggregateDefinition<Person, PersonEven
             _ => [],
         };
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Person, PersonEvent> applied) =>
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Person, PersonEvent> applied) =>
         applied.Change switch
         {
             AuthorityGranted granted =>

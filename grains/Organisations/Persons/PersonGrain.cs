@@ -89,9 +89,9 @@ internal sealed class PersonGrain(
         CancellationToken cancellation
     )
     {
-        await Journal.Settled(cancellation);
+        await Journal.WaitUntilSettled(cancellation);
         var stepsDown =
-            authority.Role != Role.Leader && Journal.Durable.State.RoleFor(authority.Organisation) == Role.Leader;
+            authority.Role != Role.Leader && Journal.DurableState.State.RoleFor(authority.Organisation) == Role.Leader;
         ImmutableArray<Statement> rules = keepsLeader && stepsDown ? [RequireOtherLeader(authority.Organisation)] : [];
         return authority.Role == Role.None
             ? await Revoke(command, authority.Organisation, rules, cancellation)
@@ -100,18 +100,18 @@ internal sealed class PersonGrain(
 
     public async Task<Outcome<PersonView>> Get(Caller by, CancellationToken cancellation)
     {
-        ForgetIfUnknown();
+        DeactivateSoonIfUnknown();
 
         var operates = await Operates(by, cancellation);
-        return Journal.Durable.State.CheckVisible(by, Id, operates) is { } refusal
+        return Journal.DurableState.State.CheckVisible(by, Id, operates) is { } refusal
             ? refusal
-            : await View(Journal.Durable, by, cancellation);
+            : await View(Journal.DurableState, by, cancellation);
     }
 
     public async Task<Outcome<PersonExport>> Export(Caller by, long before, int limit, CancellationToken cancellation)
     {
         var operates = await Operates(by, cancellation);
-        var durable = Journal.Durable;
+        var durable = Journal.DurableState;
         if (durable.State.CheckExport(by, Id, operates) is { } refusal)
         {
             return refusal;
@@ -254,25 +254,25 @@ internal sealed class PersonGrain(
     }
 
     public Task<Outcome<Authority>> ActingFor(OrganisationId? chosen, CancellationToken cancellation) =>
-        Task.FromResult(Journal.Durable.State.ActingFor(chosen));
+        Task.FromResult(Journal.DurableState.State.ActingFor(chosen));
 
     public Task<Role> RoleFor(OrganisationId organisation, CancellationToken cancellation) =>
-        Task.FromResult(Journal.Durable.State.RoleFor(organisation));
+        Task.FromResult(Journal.DurableState.State.RoleFor(organisation));
 
     public Task<Role> RoleByMail(KeyId key, KeyRequest request, CancellationToken cancellation) =>
-        Task.FromResult(Journal.Durable.State.RoleByMail(key, request, mailSignIn));
+        Task.FromResult(Journal.DurableState.State.RoleByMail(key, request, mailSignIn));
 
     public Task<PersonAccess> AccessTo(OrganisationId organisation, CancellationToken cancellation) =>
-        Task.FromResult(Journal.Durable.State.AccessTo(organisation));
+        Task.FromResult(Journal.DurableState.State.AccessTo(organisation));
 
     public Task<PersonAccess> AccessWith(KeyId key, KeyRequest request, CancellationToken cancellation) =>
-        Task.FromResult(Journal.Durable.State.AccessWith(key, request, mailSignIn));
+        Task.FromResult(Journal.DurableState.State.AccessWith(key, request, mailSignIn));
 
     public Task<bool> IsKnown(CancellationToken cancellation)
     {
-        ForgetIfUnknown();
+        DeactivateSoonIfUnknown();
 
-        return Task.FromResult(Journal.Durable.State is { IsRegistered: true, IsErased: false });
+        return Task.FromResult(Journal.DurableState.State is { IsRegistered: true, IsErased: false });
     }
 
     private async Task<Outcome<PersonView>> Register(

@@ -36,7 +36,7 @@ internal static class PersonRefusals
     public static Refusal NotTheirOwnKey { get; } = new(
         RefusalKind.Forbidden, "identity.not_oneself",
         "Only the person can link a sign-in identity, with their own key. A leader issues it as an invitation.");
-    public static Refusal IdentityTaken { get; } = CommonRefusals.ByRule("identity.taken");
+    public static Refusal IdentityTaken { get; } = CommonRefusals.ConstraintViolation("identity.taken");
     public static Refusal IdentityExists { get; } = new(
         RefusalKind.Conflict, "identity.exists",
         "This key has linked another identity of that issuer already. "

@@ -72,7 +72,7 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
         Decision<PersonEvent> revoked = new AuthorityRevoked(organisation);
         return revoked with
         {
-            Personal =
+            ExtraStatements =
             [
                 AttentionGrain.Forget(person, organisation),
                 SignInAddressRows.Forget(person, organisation),
@@ -98,13 +98,13 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
         }
 
         Decision<PersonEvent> revoked = new SignInAddressRevoked(address.Organisation);
-        return revoked with { Personal = [SignInAddressRows.Delete(id)] };
+        return revoked with { ExtraStatements = [SignInAddressRows.Delete(id)] };
     }
 
     private static Decision<PersonEvent> Unlink(string issuer, string person)
     {
         Decision<PersonEvent> unlinked = new IdentityUnlinked(issuer);
         var deletion = Statement.Of($"DELETE FROM identity WHERE person = {person} AND issuer = {issuer}");
-        return unlinked with { Personal = [deletion with { Erases = true }] };
+        return unlinked with { ExtraStatements = [deletion with { IsErasure = true }] };
     }
 }

@@ -69,5 +69,5 @@ internal static class SignInAddressRows
         return pages.SingleOrDefault();
     }
 
-    private static Statement Erasing(FormattableString sql) => Statement.Of(sql) with { Erases = true };
+    private static Statement Erasing(FormattableString sql) => Statement.Of(sql) with { IsErasure = true };
 }

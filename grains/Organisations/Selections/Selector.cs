@@ -23,7 +23,7 @@ internal sealed class Selector(IHouseSource copy, IReadModel readModel) : ISingl
 
         var closed = await readModel.Query(
             $"SELECT id, profile FROM centre_row WHERE closing IS NOT NULL",
-            row => new House(new(row.Text("id")), JournalJson.Read<CentreProfile>(row.Text("profile")), Hours: null),
+            row => new CentreWithHours(new(row.Text("id")), JournalJson.Read<CentreProfile>(row.Text("profile")), Hours: null),
             cancellation
         );
         var houses = (await copy.Current(cancellation)).Houses.Values.AddRange(closed);
@@ -47,7 +47,7 @@ internal sealed class Selector(IHouseSource copy, IReadModel readModel) : ISingl
     /// <summary>The criterion for the regions of a selection, if it has any.</summary>
     public static IEnumerable<Criterion> InRegions(
         Selection selection,
-        IEnumerable<House> houses,
+        IEnumerable<CentreWithHours> houses,
         IEnumerable<OrganisationId> former
     ) =>
         selection.Regions.IsEmpty
@@ -57,7 +57,7 @@ internal sealed class Selector(IHouseSource copy, IReadModel readModel) : ISingl
     private static bool HasRegion(Selection selection, string? region) =>
         selection.Regions.Any(it => Selection.IsSameRegion(region, it));
 
-    private static IEnumerable<Criterion> InAreas(Selection selection, IEnumerable<House> houses)
+    private static IEnumerable<Criterion> InAreas(Selection selection, IEnumerable<CentreWithHours> houses)
     {
         if (selection.Place is { } typed)
         {
@@ -71,6 +71,6 @@ internal sealed class Selector(IHouseSource copy, IReadModel readModel) : ISingl
         }
     }
 
-    private static Criterion Of(IEnumerable<House> houses) =>
+    private static Criterion Of(IEnumerable<CentreWithHours> houses) =>
         new(Criterion.Centre, [.. houses.Select(it => it.Id.Value)]);
 }

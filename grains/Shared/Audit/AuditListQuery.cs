@@ -32,19 +32,19 @@ internal sealed class AuditListQuery
         var (source, order) = filter switch
         {
             { Stream: { } stream } => (
-                $"journal s WHERE s.stream = {_where.Value(stream)}{UpTo(page, stream)}",
+                $"journal s WHERE s.stream = {_where.AddParameter(stream)}{UpTo(page, stream)}",
                 "version"
             ),
             { Organisation: { } id } => (
-                $"audit_row s WHERE s.organisation = {_where.Value(id.Value)} AND {Between(after, before)}",
+                $"audit_row s WHERE s.organisation = {_where.AddParameter(id.Value)} AND {Between(after, before)}",
                 "position"
             ),
             { Person: { } id } => (
-                $"journal s WHERE s.person = {_where.Value(id.Value)} AND {Between(after, before)}",
+                $"journal s WHERE s.person = {_where.AddParameter(id.Value)} AND {Between(after, before)}",
                 "position"
             ),
             { Type: { } type } => (
-                $"journal s WHERE s.type = {_where.Value(type)} AND s.{(type is "feed.entry_pinned" or "feed.entry_unpinned" ? Pins : NoFeeds)} AND {Between(after, before)}",
+                $"journal s WHERE s.type = {_where.AddParameter(type)} AND s.{(type is "feed.entry_pinned" or "feed.entry_unpinned" ? Pins : NoFeeds)} AND {Between(after, before)}",
                 "position"
             ),
             _ => ($"journal s WHERE {Between(after, before)}", "position"),
@@ -55,18 +55,18 @@ internal sealed class AuditListQuery
             $"SELECT {(isByRow ? "s.position AS position" : "s.*")} FROM {source} ORDER BY s.{order} DESC LIMIT {Window}"
         );
         var known = filter is { Stream: not null, Organisation: { } organisation }
-            ? $"EXISTS (SELECT 1 FROM audit_row k WHERE k.organisation = {_where.Value(organisation.Value)} AND k.position = w.position)"
+            ? $"EXISTS (SELECT 1 FROM audit_row k WHERE k.organisation = {_where.AddParameter(organisation.Value)} AND k.position = w.position)"
             : null;
-        Seen = _where.Of(
+        Seen = _where.ToStatement(
             $"SELECT COUNT(*) AS number, MIN({(known is null ? "w.position" : $"CASE WHEN {known} THEN w.position END")}) AS oldest FROM ({window}) w"
         );
 
         _where.Add(known);
         _where.Add(filter is { Stream: null } ? $"(w.{NoFeeds} OR w.{Pins})" : null);
-        _where.When("w.person =", filter.Person?.Value);
-        _where.When("w.type =", filter.Type);
-        _where.When("w.at >=", filter.From);
-        _where.When("w.at <", filter.To);
+        _where.AddIfGiven("w.person =", filter.Person?.Value);
+        _where.AddIfGiven("w.type =", filter.Type);
+        _where.AddIfGiven("w.at >=", filter.From);
+        _where.AddIfGiven("w.at <", filter.To);
         _where.Add(isByRow ? "w.position = a.position" : null);
         IsExact =
             filter is { From: null, To: null }
@@ -75,14 +75,14 @@ internal sealed class AuditListQuery
                     or { Person: null, Type: null, Organisation: null, Stream: not null }
                     or { Person: not null, Type: null, Stream: null, Organisation: null }
                     or { Type: not null, Person: null, Stream: null, Organisation: null };
-        Rows = _where.Of(
+        Rows = _where.ToStatement(
             $"""
             SELECT w.position AS position, w.version AS version, w.stream AS stream, w.type AS type, w.payload AS payload,
-              {EventTexts.Of("w")} AS texts, w.person AS person,
+              {EventTexts.StoredTextsSql("w")} AS texts, w.person AS person,
               w.organisation AS organisation, w.role AS role, w.at AS at
             FROM {(isByRow ? $"({window}) a CROSS JOIN journal w" : $"({window}) w")}
             WHERE {_where}
-            ORDER BY {(isByRow ? "a" : "w")}.{order} DESC LIMIT {_where.Value((long)limit)}
+            ORDER BY {(isByRow ? "a" : "w")}.{order} DESC LIMIT {_where.AddParameter((long)limit)}
             """
         );
     }
@@ -99,8 +99,8 @@ internal sealed class AuditListQuery
     /// <summary>Without statistics, PostgreSQL takes any range with two ends for narrow, and sorts all of it.</summary>
     private string Between(long after, long before) =>
         after > 0
-            ? $"s.position > {_where.Value(after)} AND s.position < {_where.Value(before)}"
-            : $"s.position < {_where.Value(before)}";
+            ? $"s.position > {_where.AddParameter(after)} AND s.position < {_where.AddParameter(before)}"
+            : $"s.position < {_where.AddParameter(before)}";
 
     /// <summary>
     /// The condition on a stream, which is ordered by version: only versions before the last event returned. A position in another stream matches nothing.
@@ -108,5 +108,5 @@ internal sealed class AuditListQuery
     private string UpTo(long before, string stream) =>
         before == long.MaxValue
             ? ""
-            : $" AND s.version < (SELECT b.version FROM journal b WHERE b.position = {_where.Value(before)} AND b.stream = {_where.Value(stream)})";
+            : $" AND s.version < (SELECT b.version FROM journal b WHERE b.position = {_where.AddParameter(before)} AND b.stream = {_where.AddParameter(stream)})";
 }

@@ -20,7 +20,7 @@ internal sealed class AuditQueries(
 ) : Grain, IAuditQueries
 {
     private readonly FrozenDictionary<string, IConcept> _concepts = concepts.ToFrozenDictionary(
-        it => it.Name,
+        it => it.ResourceType,
         StringComparer.Ordinal
     );
 
@@ -157,7 +157,7 @@ internal sealed class AuditQueries(
             row.Long("position"),
             row.Long("version"),
             row.Text("type"),
-            EventTexts.Whole(row.Text("payload"), row.TextOrNull("texts")),
+            EventTexts.WithTexts(row.Text("payload"), row.TextOrNull("texts")),
             row.TextOrNull("person"),
             row.TextOrNull("organisation"),
             row.Text("role"),
@@ -168,7 +168,7 @@ internal sealed class AuditQueries(
         var id = GrainAccess.IdOf(stream[(slash + 1)..]);
 
         // During a rolling upgrade, old instances can read events of the new version.
-        var (sentence, data) = _concepts.GetValueOrDefault(name)?.Show(id, recorded)
+        var (sentence, data) = _concepts.GetValueOrDefault(name)?.DescribeEvent(id, recorded)
             ?? ($"{Actor.Of(recorded)} did what this version has no words for.", "{}");
         return new(
             Position: recorded.Position,

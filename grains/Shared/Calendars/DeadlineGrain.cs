@@ -36,7 +36,7 @@ internal sealed partial class DeadlineGrain(IReadModel readModel, TimeProvider c
 
     private const int SideBySide = 20;
 
-    protected override TimeSpan? Rest => null;
+    protected override TimeSpan? TimerPeriod => null;
 
     /// <summary>Never throws, because the next sweep tries again.</summary>
     protected override async Task Poll(CancellationToken cancellation)

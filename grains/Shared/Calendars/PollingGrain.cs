@@ -25,7 +25,7 @@ internal abstract class PollingGrain(TimeProvider clock) : Grain, IRemindable
     protected ClockWatch ClockWatch => field ??= ServiceProvider.GetRequiredService<ClockWatch>();
 
     /// <summary>The interval of the timer; null for none.</summary>
-    protected virtual TimeSpan? Rest => PollInterval;
+    protected virtual TimeSpan? TimerPeriod => PollInterval;
 
     /// <summary>Starts polling. Calling it again changes nothing.</summary>
     public async Task Start(CancellationToken cancellation)
@@ -33,7 +33,7 @@ internal abstract class PollingGrain(TimeProvider clock) : Grain, IRemindable
         await this.RegisterOrUpdateReminder(Round, betweenReminders, betweenReminders, cancellation);
         try
         {
-            await GoOn().WaitAsync(timeout, clock, cancellation);
+            await EnsurePolling().WaitAsync(timeout, clock, cancellation);
         }
         catch (TimeoutException)
         {
@@ -48,13 +48,13 @@ internal abstract class PollingGrain(TimeProvider clock) : Grain, IRemindable
     }
 
     /// <summary>Starts a pass in the background, unless one is running.</summary>
-    protected void PollSoon() => _ = GoOn();
+    protected void PollSoon() => _ = EnsurePolling();
 
     /// <summary>Does the work once. Never throws, because the next pass tries again.</summary>
     protected abstract Task Poll(CancellationToken cancellation);
 
     /// <summary>The running pass; completed when a timer does the work.</summary>
-    private Task GoOn()
+    private Task EnsurePolling()
     {
         // A reminder from the backup can come before the restore is complete. The start calls again after that.
         if (ServiceProvider.GetRequiredService<LastRestore>().IsUnfinished)
@@ -62,7 +62,7 @@ internal abstract class PollingGrain(TimeProvider clock) : Grain, IRemindable
             return Task.CompletedTask;
         }
 
-        if (Rest is { } rest)
+        if (TimerPeriod is { } rest)
         {
             _timer ??= this.RegisterGrainTimer(
                 Poll,

@@ -24,7 +24,7 @@ internal abstract class ScheduledGrain<TState, TEvent>(IJournal<TState, TEvent> 
     public async Task Act(CancellationToken cancellation)
     {
         // The sweep has read a deadline that another activation may have recorded.
-        await Journal.Refresh(cancellation);
+        await Journal.ReadNewEvents(cancellation);
         if (NextDue <= clock.Now() && !await PrepareDue(cancellation))
         {
             // No timer: the sweep calls again.
@@ -47,7 +47,7 @@ internal abstract class ScheduledGrain<TState, TEvent>(IJournal<TState, TEvent> 
     /// <summary>Called first if a deadline passed before the server resumed its work. Most deadlines hold all the same.</summary>
     protected virtual Task HandleDowntime(DateTimeOffset resumed, CancellationToken cancellation) => Task.CompletedTask;
 
-    protected override void WhenRecorded(AppendExtras extras) => SetTimer();
+    protected override void OnRecorded(AppendExtras extras) => SetTimer();
 
     /// <summary>Returns false while deadlines have to wait.</summary>
     private async Task<bool> PrepareDue(CancellationToken cancellation)

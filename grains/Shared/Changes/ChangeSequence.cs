@@ -37,7 +37,7 @@ internal static class ChangeSequence
             .. types.Select((_, i) => string.Create(CultureInfo.InvariantCulture, $"@p{values.Length + i}")),
         ];
         string InNetwork(char row) => selection.MembersOf is null ? "" : $"{row}.network = @p2 AND ";
-        var isOfType = types.Length == 0 ? "TRUE" : Conditions.Residual($"l.type IN ({string.Join(", ", parameters)})");
+        var isOfType = types.Length == 0 ? "TRUE" : Conditions.WithoutIndex($"l.type IN ({string.Join(", ", parameters)})");
         var latest = !selection.IsCoalesced
             ? ""
             : $"""

@@ -29,7 +29,7 @@ internal sealed class HistoricalStates<TState, TEvent>(
     private const int Enough = 256 * 1024;
 
     private static readonly string page = $"""
-        SELECT stream, version, position, type, payload, {EventTexts.Of("journal")} AS texts FROM journal
+        SELECT stream, version, position, type, payload, {EventTexts.StoredTextsSql("journal")} AS texts FROM journal
         WHERE (stream, version) > (@p0, @p1) AND stream <= @p2 ORDER BY stream, version LIMIT @p3
         """;
 
@@ -39,7 +39,7 @@ internal sealed class HistoricalStates<TState, TEvent>(
         [EnumeratorCancellation] CancellationToken cancellation
     )
     {
-        var kind = $"{definition.Name}/{definition.Prefix}";
+        var kind = $"{definition.GrainTypeName}/{definition.KeyPrefix}";
         var until = range.Until is null ? $"{kind};" : $"{kind}:{range.Until}"; // the semicolon sorts directly after the colon
         var stream = $"{kind}:{range.After}";
         var version = long.MaxValue;
@@ -54,7 +54,7 @@ internal sealed class HistoricalStates<TState, TEvent>(
                         Version: row.Long("version"),
                         Position: row.Long("position"),
                         Type: row.Text("type"),
-                        Payload: EventTexts.Whole(row.Text("payload"), row.TextOrNull("texts"))
+                        Payload: EventTexts.WithTexts(row.Text("payload"), row.TextOrNull("texts"))
                     ),
                 cancellation
             );
@@ -71,8 +71,8 @@ internal sealed class HistoricalStates<TState, TEvent>(
                         recorded.Stream,
                         recorded.Stream[(kind.Length + 1)..],
                         0,
-                        definition.Empty,
-                        definition.Empty,
+                        definition.InitialState,
+                        definition.InitialState,
                         0
                     );
                 }

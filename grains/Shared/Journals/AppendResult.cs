@@ -10,11 +10,11 @@ internal abstract record AppendResult
     internal sealed record Appended(long Position) : AppendResult;
 
     /// <summary>The stream is not at the expected version, because another writer was first. Nothing was recorded.</summary>
-    internal sealed record Stale : AppendResult;
+    internal sealed record VersionConflict : AppendResult;
 
     /// <summary>The command had been carried out before. Nothing was recorded.</summary>
-    internal sealed record Repeated(RecordedCommand First) : AppendResult;
+    internal sealed record DuplicateCommand(RecordedCommand OriginalCommand) : AppendResult;
 
     /// <summary>A database constraint was violated. Nothing was recorded.</summary>
-    internal sealed record Broken(string Rule) : AppendResult;
+    internal sealed record ConstraintViolated(string ConstraintName) : AppendResult;
 }

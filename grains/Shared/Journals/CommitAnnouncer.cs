@@ -19,7 +19,7 @@ internal sealed partial class CommitAnnouncer(IGrainFactory grains, TimeProvider
     public async Task Announce(long position)
     {
         var started = clock.GetTimestamp();
-        while (CallFor(position) is { } call)
+        while (SharedCallFor(position) is { } call)
         {
             var left = longestWait - clock.GetElapsedTime(started);
             if (left <= TimeSpan.Zero)
@@ -32,7 +32,7 @@ internal sealed partial class CommitAnnouncer(IGrainFactory grains, TimeProvider
     }
 
     /// <summary>One call runs at a time, so that the writers of a commit share it. Null if the position is visible.</summary>
-    private Task? CallFor(long position)
+    private Task? SharedCallFor(long position)
     {
         lock (_gate)
         {
@@ -44,14 +44,14 @@ internal sealed partial class CommitAnnouncer(IGrainFactory grains, TimeProvider
             _committed = Math.Max(_committed, position);
             if (_call.IsCompleted)
             {
-                _call = Call();
+                _call = AnnounceLatestPosition();
             }
 
             return _call;
         }
     }
 
-    private async Task Call()
+    private async Task AnnounceLatestPosition()
     {
         // The call belongs to no grain: others still wait for it when its first caller has been deactivated.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);

@@ -19,26 +19,26 @@ internal static class CommonRefusals
         "The key has only read access to the organisation. Use one with the role editor or leader.");
 
     /// <summary>Refuses a command that is based on another version than the current one.</summary>
-    public static Refusal? IfStale(Command command, long current) => command.Expected switch
+    public static Refusal? CheckExpectedVersion(Command command, long current) => command.Expected switch
     {
         null => null,
         var expected when expected == current => null,
-        0 => Exists(current),
-        _ => Stale(current),
+        0 => AlreadyExists(current),
+        _ => StaleVersion(current),
     };
 
     /// <summary>The command creates what exists already.</summary>
-    public static Refusal Exists(long current) => new(
+    public static Refusal AlreadyExists(long current) => new(
         RefusalKind.Stale, "precondition.exists", "It exists already. Read it, and send its `ETag` as `If-Match` to change it.", current);
 
     /// <summary>The command is based on another version than the current one, or on one of something that does not exist (0).</summary>
-    public static Refusal Stale(long current) => new(
+    public static Refusal StaleVersion(long current) => new(
         RefusalKind.Stale, "precondition.failed",
         "The resource has changed since you read it, or does not exist. Read it again, and repeat your change on the current version. "
         + "A response without an `ETag` means that nothing exists there.", current);
 
     /// <summary>The refusal for a violated database constraint.</summary>
-    public static Refusal ByRule(string rule) =>
+    public static Refusal ConstraintViolation(string rule) =>
         rules.FirstOrDefault(it => it.Code == rule) ?? new(RefusalKind.Conflict, rule, "A rule does not allow this.");
 
     private static readonly Refusal[] rules =

@@ -13,7 +13,7 @@ internal sealed class Conditions
     {
         foreach (var (condition, value) in given)
         {
-            When(condition, value);
+            AddIfGiven(condition, value);
         }
     }
 
@@ -21,7 +21,7 @@ internal sealed class Conditions
     /// A condition that is checked on each row, and never chooses an index. Without statistics, PostgreSQL expects one
     /// row in 200 to pass any equality, so it would read all published updates as if they were a handful.
     /// </summary>
-    public static string Residual(string condition) => $"COALESCE({condition}, FALSE)";
+    public static string WithoutIndex(string condition) => $"COALESCE({condition}, FALSE)";
 
     /// <summary>Adds a condition unless it is null.</summary>
     public void Add(string? condition)
@@ -33,32 +33,32 @@ internal sealed class Conditions
     }
 
     /// <summary>Adds a condition unless its value is null.</summary>
-    public void When(string condition, object? value)
+    public void AddIfGiven(string condition, object? value)
     {
         if (value is not null)
         {
-            Add($"{condition} {Value(value)}");
+            Add($"{condition} {AddParameter(value)}");
         }
     }
 
     /// <summary>The same with a pair of values, such as the place where the previous page ended.</summary>
-    public void When(string condition, object? first, object? second)
+    public void AddIfGiven(string condition, object? first, object? second)
     {
         if (first is not null && second is not null)
         {
-            Add($"{condition} ({Value(first)}, {Value(second)})");
+            Add($"{condition} ({AddParameter(first)}, {AddParameter(second)})");
         }
     }
 
     /// <summary>The parameter for a value, here or in another part of the query.</summary>
-    public string Value(object value)
+    public string AddParameter(object value)
     {
         _values.Add(value);
         return string.Create(CultureInfo.InvariantCulture, $"@p{_values.Count - 1}");
     }
 
     /// <summary>The query with the values so far.</summary>
-    public Statement Of(string sql) => new(sql, [.. _values]);
+    public Statement ToStatement(string sql) => new(sql, [.. _values]);
 
     /// <summary>All conditions, for <c>WHERE</c>.</summary>
     public override string ToString() => string.Join(" AND ", _all.DefaultIfEmpty("1 = 1"));

@@ -7,13 +7,13 @@ namespace NetworkBackend.Shared.Journals;
 internal readonly record struct Decision<TEvent>(ImmutableArray<TEvent> Events, Refusal? Refusal)
 {
     /// <summary>Events of shared streams that follow from these, given the version and time of the last one; null for none.</summary>
-    public Func<long, DateTimeOffset, ImmutableArray<SharedEvent>>? Shared { get; init; }
+    public Func<long, DateTimeOffset, ImmutableArray<SharedEvent>>? SharedEvents { get; init; }
 
     /// <summary>
     /// Statements on data outside the event log; null for none. They are written also without events, unless the command
-    /// has <see cref="AppendExtras.RememberNothing"/>.
+    /// has <see cref="AppendExtras.SkipsEmptyCommand"/>.
     /// </summary>
-    public ImmutableArray<Statement>? Personal { get; init; }
+    public ImmutableArray<Statement>? ExtraStatements { get; init; }
 
     public static implicit operator Decision<TEvent>(TEvent change) => new([change], null);
 
@@ -37,12 +37,12 @@ internal readonly record struct Decision<TEvent>(ImmutableArray<TEvent> Events, 
             return second;
         }
 
-        var statements = Personal?.AddRange(second.Personal ?? []) ?? second.Personal;
-        return this with { Events = Events.AddRange(second.Events), Personal = statements };
+        var statements = ExtraStatements?.AddRange(second.ExtraStatements ?? []) ?? second.ExtraStatements;
+        return this with { Events = Events.AddRange(second.Events), ExtraStatements = statements };
     }
 
     /// <summary>Adds a reason to refuse. The decision's own comes first, because it says whether the caller may ask at all.</summary>
-    public Decision<TEvent> Unless(Refusal? refusal) => Refusal is null && refusal is not null ? refusal : this;
+    public Decision<TEvent> UnlessRefused(Refusal? refusal) => Refusal is null && refusal is not null ? refusal : this;
 }
 
 /// <summary>Nothing to do: the state is as requested.</summary>

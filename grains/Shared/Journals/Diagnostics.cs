@@ -68,14 +68,14 @@ internal sealed class Diagnostics : IDisposable
     }
 
     /// <summary>True if the instrument belongs to this instance and not to another one with the same name.</summary>
-    public bool Has(Instrument instrument) => instrument.Meter == _meter;
+    public bool OwnsInstrument(Instrument instrument) => instrument.Meter == _meter;
 
     /// <summary>True when somebody reads the backlog metrics. They need database queries.</summary>
-    public bool NeedsBacklog =>
+    public bool HasBacklogListener =>
         _undelivered.Enabled || _undeliveredAge.Enabled || _unanchoredAge.Enabled || _webhooksBehind.Enabled;
 
     /// <summary>Counts a completed command.</summary>
-    public void Decided<T>(string concept, Outcome<T> outcome)
+    public void CountDecision<T>(string concept, Outcome<T> outcome)
     {
         if (_decisions.Enabled)
         {
@@ -90,7 +90,7 @@ internal sealed class Diagnostics : IDisposable
     }
 
     /// <summary>Starts an append: a span in the caller's trace, and its duration.</summary>
-    public Append Begin(AppendRequest request)
+    public AppendMeasurement BeginAppend(AppendRequest request)
     {
         var span = _source.StartActivity("append", ActivityKind.Producer);
         span?.SetTag("network.stream", request.Stream).SetTag("network.events", request.Events.Length);
@@ -121,14 +121,14 @@ internal sealed class Diagnostics : IDisposable
     public void CountLongPoll(int by) => _standingCalls.Add(by);
 
     /// <summary>Reports the number of undelivered outbox messages and the age of the oldest.</summary>
-    public void ReportOutbox(long appends, TimeSpan oldest)
+    public void ReportOutboxBacklog(long appends, TimeSpan oldest)
     {
         _undelivered.Record(appends);
         _undeliveredAge.Record(oldest.TotalSeconds);
     }
 
     /// <summary>Reports the age of the oldest event without an anchor.</summary>
-    public void ReportUnanchored(TimeSpan oldest) => _unanchoredAge.Record(oldest.TotalSeconds);
+    public void ReportOldestUnanchoredEvent(TimeSpan oldest) => _unanchoredAge.Record(oldest.TotalSeconds);
 
     /// <summary>Reports the age of the oldest change that is not queued for webhooks.</summary>
     public void ReportWebhookBacklog(TimeSpan oldest) => _webhooksBehind.Record(oldest.TotalSeconds);
@@ -136,7 +136,7 @@ internal sealed class Diagnostics : IDisposable
     /// <summary>Counts a call to a server that users have named.</summary>
     /// <param name="as">source, subscriber or webhook.</param>
     /// <param name="result">ok, or an error code.</param>
-    public void Called(string @as, string result) => _calls.Add(1, new("as", @as), new("result", result));
+    public void CountOutboundCall(string @as, string result) => _calls.Add(1, new("as", @as), new("result", result));
 
     public void Dispose()
     {
@@ -145,7 +145,7 @@ internal sealed class Diagnostics : IDisposable
     }
 
     /// <summary>A running append.</summary>
-    internal sealed class Append(Histogram<double> durations, Activity? span, long began) : IDisposable
+    internal sealed class AppendMeasurement(Histogram<double> durations, Activity? span, long began) : IDisposable
     {
         private string _result = "failed";
 
@@ -160,8 +160,8 @@ internal sealed class Diagnostics : IDisposable
             _result = result switch
             {
                 AppendResult.Appended => "appended",
-                AppendResult.Repeated => "repeated",
-                AppendResult.Stale => "stale",
+                AppendResult.DuplicateCommand => "repeated",
+                AppendResult.VersionConflict => "stale",
                 _ => "broken",
             };
             span?.SetTag("network.result", _result);

@@ -26,7 +26,7 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     protected string IdText => GrainAccess.IdOf(this.GetPrimaryKeyString());
 
     /// <summary>False if nothing was recorded for this id.</summary>
-    protected virtual bool Exists => journal.Durable.Version > 0;
+    protected virtual bool Exists => journal.DurableState.Version > 0;
 
     /// <summary>Not a parameter of each grain's constructor, so that none can leave it out.</summary>
     private RemovalLog<TState, TEvent> RemovalLog =>
@@ -40,10 +40,10 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     )
     {
         var stored = WrittenText.Of("", reason);
-        if (await journal.ErasedAgain(hashes, stored, cancellation) is { IsEmpty: false } events)
+        if (await journal.RepeatedErasureEvents(hashes, stored, cancellation) is { IsEmpty: false } events)
         {
             var task = RemovalLog.TaskAfterErasure(journal, hashes);
-            var extras = AppendExtras.None with { Texts = [stored], ErasesTexts = true, Personal = task };
+            var extras = AppendExtras.None with { Texts = [stored], ErasesTexts = true, ExtraStatements = task };
             await Record(command, _ => events, extras, cancellation);
         }
     }
@@ -52,10 +52,10 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
 
     public async Task<bool> RemoveAgain(Command command, string removal, CancellationToken cancellation)
     {
-        await journal.Settled(cancellation);
-        var version = journal.Durable.Version;
+        await journal.WaitUntilSettled(cancellation);
+        var version = journal.DurableState.Version;
         var plan = await RemovalLog.Plan(journal, Removal.Parse(removal), cancellation);
-        var outcome = await Append(command with { Expected = version }, _ => plan.Decision, plan.Extras, cancellation);
+        var outcome = await AppendDecision(command with { Expected = version }, _ => plan.Decision, plan.Extras, cancellation);
         if (outcome.Refusal?.Kind is RefusalKind.Stale or RefusalKind.InProgress)
         {
             // Another silo repeats the same steps.
@@ -66,27 +66,27 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     }
 
     /// <summary>The current state with all that is committed; null if there is nothing.</summary>
-    protected async Task<Versioned<TState>?> Current(CancellationToken cancellation)
+    protected async Task<Versioned<TState>?> LoadCurrent(CancellationToken cancellation)
     {
-        await journal.Settled(cancellation);
-        ForgetIfUnknown();
-        return Exists ? journal.Durable : null;
+        await journal.WaitUntilSettled(cancellation);
+        DeactivateSoonIfUnknown();
+        return Exists ? journal.DurableState : null;
     }
 
     /// <summary>
     /// Deactivates a grain without events one second after the last request. Immediately would be too early: waiting requests would be forwarded to a new
     /// activation, which deactivates again, and Orleans rejects a request that is forwarded twice.
     /// </summary>
-    protected void ForgetIfUnknown()
+    protected void DeactivateSoonIfUnknown()
     {
         if (!Exists)
         {
             leaving?.Dispose();
-            leaving = this.RegisterGrainTimer(Leave, new() { DueTime = leaveDelay, Period = Timeout.InfiniteTimeSpan });
+            leaving = this.RegisterGrainTimer(DeactivateIfUnknown, new() { DueTime = leaveDelay, Period = Timeout.InfiniteTimeSpan });
         }
     }
 
-    private Task Leave()
+    private Task DeactivateIfUnknown()
     {
         if (!Exists)
         {
@@ -109,13 +109,13 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     )
     {
         var logged = await RemovalLog.Logging(journal, command, decide, extras, cancellation);
-        var outcome = await Append(command, logged.Decide, logged.Extras, cancellation);
+        var outcome = await AppendDecision(command, logged.Decide, logged.Extras, cancellation);
         if (outcome.Succeeded)
         {
-            WhenRecorded(extras);
+            OnRecorded(extras);
         }
 
-        ForgetIfUnknown();
+        DeactivateSoonIfUnknown();
         return outcome;
     }
 
@@ -137,14 +137,14 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     {
         for (var attempt = 0; attempt < ErasureAttempts; attempt++)
         {
-            await journal.Settled(cancellation);
-            var (before, version) = journal.Durable;
+            await journal.WaitUntilSettled(cancellation);
+            var (before, version) = journal.DurableState;
             var expected = decide(before);
             var erasure = expected.Refusal is null
                 ? await plan(before, expected.Events)
                 : new(expected, AppendExtras.None);
             var isOutdated = false;
-            var extras = erasure.Extras with { Remaining = [.. expected.Events.Select(EventJson<TEvent>.Write)] };
+            var extras = erasure.Extras with { RemainingPayloads = [.. expected.Events.Select(EventJson<TEvent>.Write)] };
             var outcome = await Record(command, Decide, extras, cancellation);
             if (outcome.Succeeded || !isOutdated)
             {
@@ -154,7 +154,7 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
             Decision<TEvent> Decide(TState state)
             {
                 isOutdated = !revisionOf(state).Equals(revisionOf(before));
-                return isOutdated ? CommonRefusals.Stale(version) : decide(state).Then(_ => erasure.Decision);
+                return isOutdated ? CommonRefusals.StaleVersion(version) : decide(state).Then(_ => erasure.Decision);
             }
         }
 
@@ -162,7 +162,7 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     }
 
     /// <summary>Appends the decision. Overridden by grains that change other data with it.</summary>
-    protected virtual Task<Outcome<Versioned<TState>>> Append(
+    protected virtual Task<Outcome<Versioned<TState>>> AppendDecision(
         Command command,
         Func<TState, Decision<TEvent>> decide,
         AppendExtras extras,
@@ -170,5 +170,5 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     ) => journal.Record(command, decide, extras, cancellation);
 
     /// <summary>Called after each successful command.</summary>
-    protected virtual void WhenRecorded(AppendExtras extras) { }
+    protected virtual void OnRecorded(AppendExtras extras) { }
 }

@@ -33,7 +33,7 @@ internal sealed class EventTexts
 
     /// <summary>The texts at these places in the payloads, e.g. <c>facts.programme.title</c>. A place that has a list or an object means every string in
     /// it.</summary>
-    public static EventTexts At(params ReadOnlySpan<string> places)
+    public static EventTexts AtPaths(params ReadOnlySpan<string> places)
     {
         EventTexts all = new();
         foreach (var place in places)
@@ -53,25 +53,22 @@ internal sealed class EventTexts
         return all;
     }
 
-    /// <summary>
-    /// An expression for queries on events: the stored texts, for <see cref="Whole"/>; null for an event without texts, and if they were erased. One query
-    /// then reads a whole page of events, and looks only for texts that there are.
-    /// </summary>
+    /// <summary>An expression for queries on events: the stored texts, for WithTexts; null for an event without texts, and if they were erased. One query then reads a whole page of events, and looks only for texts that exist.</summary>
     /// <param name="events">The table <c>journal</c>, or its alias.</param>
-    public static string Of(string events) =>
-        $"CASE WHEN {events}.payload LIKE '{Start}%' THEN (SELECT t.body FROM content t WHERE t.hash = {HashIn(events)} AND t.stream = {events}.stream AND NOT t.redacted) END";
+    public static string StoredTextsSql(string events) =>
+        $"CASE WHEN {events}.payload LIKE '{Start}%' THEN (SELECT t.body FROM content t WHERE t.hash = {TextsHashSql(events)} AND t.stream = {events}.stream AND NOT t.redacted) END";
 
     /// <summary>A condition for queries on events: true for those whose texts are gone without a trace, also without the row that an erasure leaves.</summary>
     /// <param name="events">The table <c>journal</c>, or its alias.</param>
-    public static string LackedBy(string events) =>
-        $"({events}.payload LIKE '{Start}%' AND NOT EXISTS (SELECT 1 FROM content t WHERE t.hash = {HashIn(events)} AND t.stream = {events}.stream))";
+    public static string LacksTextsSql(string events) =>
+        $"({events}.payload LIKE '{Start}%' AND NOT EXISTS (SELECT 1 FROM content t WHERE t.hash = {TextsHashSql(events)} AND t.stream = {events}.stream))";
 
     /// <summary>The payload with its texts. Without them it no longer names their hash either.</summary>
     /// <param name="payload">The payload as recorded.</param>
     /// <param name="texts">The stored texts; null if there are none.</param>
-    public static string Whole(string payload, string? texts)
+    public static string WithTexts(string payload, string? texts)
     {
-        if (HashOf(payload) is null)
+        if (TextsHashOf(payload) is null)
         {
             return payload;
         }
@@ -82,16 +79,16 @@ internal sealed class EventTexts
         }
 
         var whole = JsonNode.Parse(payload)!;
-        Put(whole, JsonNode.Parse(texts));
+        InsertTexts(whole, JsonNode.Parse(texts));
         return whole.ToJsonString(JournalJson.Options);
     }
 
     /// <summary>The hash of the event's texts; null if it has none, or if they were erased.</summary>
-    public static string? HashOf(string payload) =>
+    public static string? TextsHashOf(string payload) =>
         payload.StartsWith(Start, StringComparison.Ordinal) ? payload.Substring(Start.Length, HashLength) : null;
 
     /// <summary>Takes the texts out of a payload, and returns them to be stored; null if it has none.</summary>
-    public (string Payload, StoredText? Texts) Take(string payload)
+    public (string Payload, StoredText? Texts) ExtractTexts(string payload)
     {
         if (!_parts.Keys.Any(it => payload.Contains($"\"{it}\":", StringComparison.Ordinal)))
         {
@@ -99,7 +96,7 @@ internal sealed class EventTexts
         }
 
         var rest = JsonNode.Parse(payload)!;
-        if (Take(rest) is not { } taken)
+        if (ExtractTexts(rest) is not { } taken)
         {
             return (payload, null);
         }
@@ -110,10 +107,10 @@ internal sealed class EventTexts
 
     /// <summary>An expression for queries on events: the hash of the event's texts. Means nothing for an event without texts.</summary>
     /// <param name="events">The table <c>journal</c>, or its alias.</param>
-    public static string HashIn(string events) => $"substr({events}.payload, {Start.Length + 1}, {HashLength})";
+    public static string TextsHashSql(string events) => $"substr({events}.payload, {Start.Length + 1}, {HashLength})";
 
     /// <summary>Leaves empty texts, and returns the others in the same structure.</summary>
-    private JsonNode? Take(JsonNode? from)
+    private JsonNode? ExtractTexts(JsonNode? from)
     {
         switch (from)
         {
@@ -123,13 +120,13 @@ internal sealed class EventTexts
                     .. from part in json.ToArray()
                     let texts = _parts.Count == 0 ? this : _parts.GetValueOrDefault(part.Key)
                     where texts is not null
-                    select KeyValuePair.Create(part.Key, texts.Take(part.Value)) into found
+                    select KeyValuePair.Create(part.Key, texts.ExtractTexts(part.Value)) into found
                     where found.Value is not null
                     select found,
                 ];
                 return taken.Length == 0 ? null : new JsonObject(taken);
             case JsonArray items:
-                JsonNode?[] each = [.. items.ToArray().Select(Take)];
+                JsonNode?[] each = [.. items.ToArray().Select(ExtractTexts)];
                 return each.All(it => it is null) ? null : new JsonArray(each);
             case JsonValue value when _parts.Count == 0 && value.TryGetValue<string>(out var text) && text.Length > 0:
                 value.ReplaceWith("");
@@ -139,21 +136,21 @@ internal sealed class EventTexts
         }
     }
 
-    private static void Put(JsonNode? into, JsonNode? texts)
+    private static void InsertTexts(JsonNode? into, JsonNode? texts)
     {
         switch (texts)
         {
             case JsonObject json:
                 foreach (var (name, text) in json)
                 {
-                    Put(into![name], text);
+                    InsertTexts(into![name], text);
                 }
 
                 break;
             case JsonArray items:
                 for (var i = 0; i < items.Count; i++)
                 {
-                    Put(into![i], items[i]);
+                    InsertTexts(into![i], items[i]);
                 }
 
                 break;

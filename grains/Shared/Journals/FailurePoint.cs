@@ -14,27 +14,27 @@ internal static class FailurePoint
     /// <summary>Marks a place in the code.</summary>
     /// <param name="isMeant">False for a visit that should not count.</param>
     [Conditional("FAILURE_POINTS")]
-    public static void Reach(string name, bool isMeant = true)
+    public static void TriggerIfSelected(string name, bool isMeant = true)
     {
 #if FAILURE_POINTS
         if (isMeant && plan is { } planned && planned.Name == name)
         {
-            planned.Visit();
+            planned.TriggerIfDue();
         }
 #endif
     }
 #if FAILURE_POINTS
 
-    private static readonly Plan? plan = Plan.Parse(Environment.GetEnvironmentVariable("NETWORK_FAILURE_POINT"));
+    private static readonly PlannedFailure? plan = PlannedFailure.Parse(Environment.GetEnvironmentVariable("NETWORK_FAILURE_POINT"));
 
     /// <summary>The selected place and action.</summary>
-    internal sealed class Plan(string name, string action, int number)
+    internal sealed class PlannedFailure(string name, string action, int number)
     {
         private int visits;
 
         public string Name => name;
 
-        public static Plan? Parse(string? text)
+        public static PlannedFailure? Parse(string? text)
         {
             var parts = (text ?? string.Empty).Split(':');
             return parts switch
@@ -54,7 +54,7 @@ internal static class FailurePoint
             };
         }
 
-        public void Visit()
+        public void TriggerIfDue()
         {
             switch (action)
             {

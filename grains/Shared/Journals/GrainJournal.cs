@@ -32,7 +32,7 @@ internal sealed class GrainJournal<TState, TEvent> : Journal<TState, TEvent>
             context.GrainId.ToString(),
             store,
             definition,
-            new InGrainStorage(storage, definition.Name, context.GrainId),
+            new GrainStorageSnapshots(storage, definition.GrainTypeName, context.GrainId),
             services
         )
     {
@@ -55,10 +55,10 @@ internal sealed class GrainJournal<TState, TEvent> : Journal<TState, TEvent>
         CancellationToken cancellation
     )
     {
-        if (extras.Personal.Any(it => it.ErasesText is not null))
+        if (extras.ExtraStatements.Any(it => it.ErasesTextWithHash is not null))
         {
-            var copies = await _copies.EraseWith(Stream, extras, cancellation);
-            extras = extras with { Personal = extras.Personal.AddRange(copies) };
+            var copies = await _copies.ErasureStatementsFor(Stream, extras, cancellation);
+            extras = extras with { ExtraStatements = extras.ExtraStatements.AddRange(copies) };
         }
 
         var waits = true;
@@ -80,7 +80,7 @@ internal sealed class GrainJournal<TState, TEvent> : Journal<TState, TEvent>
     }
 
     /// <summary>Reads snapshots on demand. Persistent state would be read at every activation, and few grains have a snapshot.</summary>
-    private sealed class InGrainStorage(IGrainStorage storage, string name, GrainId grain) : ISnapshots
+    private sealed class GrainStorageSnapshots(IGrainStorage storage, string name, GrainId grain) : ISnapshots
     {
         private readonly GrainState<Snapshot> _state = new();
 

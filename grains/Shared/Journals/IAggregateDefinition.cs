@@ -10,25 +10,25 @@ namespace NetworkBackend.Shared.Journals;
 internal interface IAggregateDefinition<TState, TEvent>
 {
     /// <summary>Its grain type, which is also its state's name in grain storage and the first part of its streams.</summary>
-    string Name { get; }
+    string GrainTypeName { get; }
 
     /// <summary>The letter before the colon in the keys of its grains; see <see cref="GrainAccess"/>.</summary>
-    char Prefix { get; }
+    char KeyPrefix { get; }
 
     /// <summary>The state before the first event.</summary>
-    TState Empty { get; }
+    TState InitialState { get; }
 
     /// <summary>The read model's tables that it writes; some are written by several concepts.</summary>
     ImmutableArray<string> Tables { get; }
 
     /// <summary>The types of events with which people write it. Whoever edits it at the same time sees who did so last.</summary>
-    ImmutableArray<string> Writing => [];
+    ImmutableArray<string> EditEventTypes => [];
 
     /// <summary>Where its events have texts that people wrote. They are stored beside the event log, so that they can be erased.</summary>
-    EventTexts Texts => EventTexts.None;
+    EventTexts TextLocations => EventTexts.None;
 
     /// <summary>Raised when older snapshots can no longer be read. They are then ignored.</summary>
-    int SnapshotForm { get; }
+    int SnapshotFormatVersion { get; }
 
     /// <summary>
     /// How many events a snapshot may be behind: 100 or more. States that grow without limit return more, so that the cost for each event stays constant.
@@ -39,29 +39,29 @@ internal interface IAggregateDefinition<TState, TEvent>
     TState With(TState state, TEvent change);
 
     /// <summary>The read model's rows for an event.</summary>
-    ImmutableArray<Statement> Rows(AppliedEvent<TState, TEvent> happened);
+    ImmutableArray<Statement> ReadModelRows(AppliedEvent<TState, TEvent> happened);
 
     /// <summary>
     /// The events that list texts which a restore has erased again. The type of those that do ends in <c>.redacted</c>. Empty where nobody can erase texts.
     /// </summary>
-    IEnumerable<TEvent> ErasedAgain(RepeatedErasure<TState, TEvent> erased) => [];
+    IEnumerable<TEvent> RepeatedErasureEvents(RepeatedErasure<TState, TEvent> erased) => [];
 
     /// <summary>The event as the end of an English sentence, after who did it: past tense, ids only, no full stop.</summary>
     string AuditSentence(string id, TEvent change);
 
     /// <summary>The event as authorised users may see it, without data that only helps attackers.</summary>
-    TEvent Shown(TEvent change) => change;
+    TEvent WithoutSensitiveFields(TEvent change) => change;
 
     /// <summary>The organisations whose own resources the event changes. It appears in their audit logs.</summary>
-    IEnumerable<OrganisationId> Concerned(AppliedEvent<TState, TEvent> happened);
+    IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<TState, TEvent> happened);
 
     /// <summary>False if a command is answered at once. Cached responses then lack it for up to a second.</summary>
     bool WaitsForGateways(Caller by, ImmutableArray<TEvent> changes) => true;
 
     /// <summary>The outbox message after these events, as JSON with ids only; null for none.</summary>
-    string? MessageFor(TState before, TState after) => null;
+    string? OutboxMessageFor(TState before, TState after) => null;
 
-    /// <summary>True when <see cref="MessageFor"/> can return a message.</summary>
+    /// <summary>True when <see cref="OutboxMessageFor"/> can return a message.</summary>
     bool HasOutbox => false;
 }
 
@@ -82,23 +82,23 @@ internal sealed record AppliedEvent<TState, TEvent>(
 )
 {
     /// <summary>The id of its command; null if an organisation gave that.</summary>
-    public string? ServerCommand { get; init; }
+    public string? ServerCommandId { get; init; }
 }
 
 /// <summary>Texts that were erased again. What the history reads from them is empty.</summary>
 /// <param name="Id">The id in the grain's key.</param>
 /// <param name="History">Every event so far, with the state after it. There is at least one.</param>
-/// <param name="Hashes">The hashes of the texts, without those that an event lists already.</param>
+/// <param name="ErasedTextHashes">The hashes of the texts, without those that an event lists already.</param>
 /// <param name="Reason">Why. It is stored with the events.</param>
 /// <param name="At">The current time.</param>
 internal sealed record RepeatedErasure<TState, TEvent>(
     string Id,
     ImmutableArray<(TEvent Change, TState After)> History,
-    ImmutableArray<string> Hashes,
+    ImmutableArray<string> ErasedTextHashes,
     StoredText Reason,
     DateTimeOffset At
 )
 {
     /// <summary>The current state.</summary>
-    public TState Now => History[^1].After;
+    public TState CurrentState => History[^1].After;
 }

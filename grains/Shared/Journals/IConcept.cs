@@ -7,28 +7,28 @@ namespace NetworkBackend.Shared.Journals;
 internal interface IConcept
 {
     /// <summary>The type of resource, which is the first part of its stream names.</summary>
-    string Name { get; }
+    string ResourceType { get; }
 
     /// <summary>The name of a resource's stream.</summary>
     string StreamOf(string id);
 
-    /// <inheritdoc cref="IAggregateDefinition{TState, TEvent}.Writing"/>
-    ImmutableArray<string> Writing { get; }
+    /// <inheritdoc cref="IAggregateDefinition{TState, TEvent}.EditEventTypes"/>
+    ImmutableArray<string> EventTypesOfEdits { get; }
 
     /// <summary>Describes an event in a sentence for the audit log, and returns its content as JSON; null for an event of a newer version.</summary>
-    (string Sentence, string Data)? Show(string id, RecordedEvent recorded);
+    (string Sentence, string Data)? DescribeEvent(string id, RecordedEvent recorded);
 }
 
 internal sealed class Concept<TState, TEvent>(IAggregateDefinition<TState, TEvent> definition) : IConcept
     where TEvent : class
 {
-    public string Name => definition.Name;
+    public string ResourceType => definition.GrainTypeName;
 
-    public string StreamOf(string id) => $"{definition.Name}/{GrainAccess.Key(definition.Prefix, id)}";
+    public string StreamOf(string id) => $"{definition.GrainTypeName}/{GrainAccess.Key(definition.KeyPrefix, id)}";
 
-    public ImmutableArray<string> Writing => definition.Writing;
+    public ImmutableArray<string> EventTypesOfEdits => definition.EditEventTypes;
 
-    public (string Sentence, string Data)? Show(string id, RecordedEvent recorded)
+    public (string Sentence, string Data)? DescribeEvent(string id, RecordedEvent recorded)
     {
         if (!EventJson<TEvent>.Knows(recorded.Type))
         {
@@ -38,7 +38,7 @@ internal sealed class Concept<TState, TEvent>(IAggregateDefinition<TState, TEven
         var change = EventJson<TEvent>.Read(recorded.Type, recorded.Payload);
         return (
             $"{Actor.Of(recorded)} {definition.AuditSentence(id, change)}.",
-            EventJson<TEvent>.Write(definition.Shown(change))
+            EventJson<TEvent>.Write(definition.WithoutSensitiveFields(change))
         );
     }
 }

@@ -41,8 +41,8 @@ internal interface IEventStore
 
 /// <summary>A message to others that is stored with the append and kept until it is delivered.</summary>
 /// <param name="Version">The version of the stream that it belongs to.</param>
-/// <param name="Message">JSON with ids only.</param>
-internal sealed record OutboxMessage(long Version, string Message);
+/// <param name="Json">JSON with ids only.</param>
+internal sealed record OutboxMessage(long Version, string Json);
 
 /// <summary>A command that was carried out.</summary>
 /// <param name="Stream">The stream that it was carried out on.</param>
@@ -72,9 +72,9 @@ internal sealed record RecordedEvent(
 )
 {
     /// <summary>The id of the command that caused it.</summary>
-    public string? Command { get; init; }
+    public string? CommandId { get; init; }
 
-    public Authorship Author() =>
+    public Authorship ToAuthorship() =>
         new(
             At,
             PersonId.TryFrom(Person, out var person) ? person : null,

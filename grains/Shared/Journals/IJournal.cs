@@ -12,10 +12,10 @@ internal interface IJournal<TState, TEvent>
     string Stream { get; }
 
     /// <summary>The state that is durable, with its version.</summary>
-    Versioned<TState> Durable { get; }
+    Versioned<TState> DurableState { get; }
 
     /// <summary>Outbox messages that are durable but not delivered yet, by version, oldest first.</summary>
-    ImmutableSortedDictionary<long, string> Outbox { get; }
+    ImmutableSortedDictionary<long, string> UndeliveredMessages { get; }
 
     /// <summary>
     /// Decides a command, appends its events and returns the new state when they are durable. A command that was carried out before returns the state of
@@ -34,13 +34,13 @@ internal interface IJournal<TState, TEvent>
     );
 
     /// <summary>The state as of an earlier version.</summary>
-    Task<TState> StateAt(long version, CancellationToken cancellation);
+    Task<TState> ReadStateAtVersion(long version, CancellationToken cancellation);
 
     /// <summary>Every event so far with the state after it, oldest first.</summary>
-    IAsyncEnumerable<(RecordedEvent Event, TState After)> History(CancellationToken cancellation);
+    IAsyncEnumerable<(RecordedEvent Event, TState After)> ReadHistory(CancellationToken cancellation);
 
     /// <summary>The events that list texts as erased, after a restore has erased them again. Empty if events list all of them already.</summary>
-    Task<ImmutableArray<TEvent>> ErasedAgain(
+    Task<ImmutableArray<TEvent>> RepeatedErasureEvents(
         ImmutableArray<string> hashes,
         StoredText reason,
         CancellationToken cancellation
@@ -50,16 +50,16 @@ internal interface IJournal<TState, TEvent>
     Task MarkDelivered(long version, CancellationToken cancellation);
 
     /// <summary>
-    /// Waits until <see cref="Durable"/> includes every append of this activation that is committed. Readers of the change log see a commit at once, and
+    /// Waits until <see cref="DurableState"/> includes every append of this activation that is committed. Readers of the change log see a commit at once, and
     /// may ask for the resource before this activation knows the result.
     /// </summary>
-    Task Settled(CancellationToken cancellation);
+    Task WaitUntilSettled(CancellationToken cancellation);
 
     /// <summary>Reads the stream before the first use. After a failed append it is read again automatically.</summary>
     Task Load(CancellationToken cancellation);
 
     /// <summary>Reads new events from the database, because another activation may have appended some.</summary>
-    Task Refresh(CancellationToken cancellation);
+    Task ReadNewEvents(CancellationToken cancellation);
 }
 
 /// <summary>A state with its version.</summary>
@@ -67,19 +67,19 @@ internal sealed record Versioned<TState>(TState State, long Version);
 
 /// <summary>What is written in the same transaction as a decision.</summary>
 /// <param name="Texts">Texts that its events refer to by hash.</param>
-/// <param name="Personal">Statements on personal data, which is never in the event log.</param>
-/// <param name="RememberNothing">True if a command without events need not be remembered, because repeating it gives the same result.</param>
+/// <param name="ExtraStatements">Statements on personal data, which is never in the event log.</param>
+/// <param name="SkipsEmptyCommand">True if a command without events need not be remembered, because repeating it gives the same result.</param>
 internal sealed record AppendExtras(
     ImmutableArray<StoredText> Texts,
-    ImmutableArray<Statement> Personal,
-    bool RememberNothing = false
+    ImmutableArray<Statement> ExtraStatements,
+    bool SkipsEmptyCommand = false
 )
 {
     /// <summary>True if texts of events are erased in the same transaction. The snapshot can have them, and is removed first.</summary>
     public bool ErasesTexts { get; init; }
 
     /// <summary>The payloads of events that are recorded with an erasure. Unsaved forms keep the words that these still have.</summary>
-    public ImmutableArray<string> Remaining { get; init; } = [];
+    public ImmutableArray<string> RemainingPayloads { get; init; } = [];
 
     /// <summary>True if a repeated command may return the current state, so that a long stream need not be replayed.</summary>
     public bool NeedsNoHistory { get; init; }
@@ -89,7 +89,7 @@ internal sealed record AppendExtras(
     /// </summary>
     public bool BeginsStream { get; init; }
 
-    public static AppendExtras None { get; } = new(Texts: [], Personal: []);
+    public static AppendExtras None { get; } = new(Texts: [], ExtraStatements: []);
 
-    public static AppendExtras Silent { get; } = new(Texts: [], Personal: [], RememberNothing: true);
+    public static AppendExtras SkipIfNoEvents { get; } = new(Texts: [], ExtraStatements: [], SkipsEmptyCommand: true);
 }

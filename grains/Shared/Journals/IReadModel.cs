@@ -37,21 +37,21 @@ internal interface IRow
     byte[] Bytes(string column);
 }
 
-internal static class Rows
+internal static class RowExtensions
 {
     /// <summary>An id; null if there is none.</summary>
     public static TId? IdOrNull<TId>(this IRow row, string column)
         where TId : struct, IId<TId> => TId.TryFrom(row.TextOrNull(column), out var id) ? id : null;
 
-    /// <summary>A value that the read model has as its <see cref="Word"/>.</summary>
-    public static TEnum Value<TEnum>(this IRow row, string column)
+    /// <summary>A value that the read model has as its name in lower case.</summary>
+    public static TEnum ReadEnum<TEnum>(this IRow row, string column)
         where TEnum : struct, Enum => Enum.Parse<TEnum>(row.Text(column), ignoreCase: true);
 
     /// <summary>The name of a value in lower case, for the read model and the audit log.</summary>
-    public static string Word<TEnum>(this TEnum value)
+    public static string LowerCaseName<TEnum>(this TEnum value)
         where TEnum : struct, Enum => value.ToString().ToLowerInvariant();
 
     /// <summary>Who caused an event, from a row with the columns <c>at</c>, <c>person</c> and <c>organisation</c> of the journal.</summary>
-    public static Authorship Author(this IRow row) =>
+    public static Authorship ReadAuthorship(this IRow row) =>
         new(row.Time("at"), row.IdOrNull<PersonId>("person"), row.IdOrNull<OrganisationId>("organisation"));
 }

@@ -50,14 +50,14 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         _snapshots = new(stream, snapshots, definition, services.Log);
         _id = GrainAccess.IdOfStream(stream);
         Stream = stream;
-        Durable = _decided = new(definition.Empty, 0);
+        DurableState = _decided = new(definition.InitialState, 0);
     }
 
     public string Stream { get; }
 
-    public Versioned<TState> Durable { get; private set; }
+    public Versioned<TState> DurableState { get; private set; }
 
-    public ImmutableSortedDictionary<long, string> Outbox { get; private set; } =
+    public ImmutableSortedDictionary<long, string> UndeliveredMessages { get; private set; } =
         ImmutableSortedDictionary<long, string>.Empty;
 
     public virtual async Task<Outcome<Versioned<TState>>> Record(
@@ -76,13 +76,13 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         {
             if (extras.ErasesTexts)
             {
-                await _snapshots.Suspend();
+                await _snapshots.RemoveAndSuspend();
             }
 
             var isAssumedEmpty = extras.BeginsStream && _loading is null && _epoch == 0 && _decided.Version == 0;
             for (var i = 0; i < Attempts; i++, isAssumedEmpty = false)
             {
-                while (!isAssumedEmpty && Loaded() is { IsCompletedSuccessfully: false } loading)
+                while (!isAssumedEmpty && EnsureLoading() is { IsCompletedSuccessfully: false } loading)
                 {
                     await loading.WaitAsync(cancellation);
                 }
@@ -90,13 +90,13 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
                 if (i == 0 && command.Expected > _decided.Version)
                 {
                     // The caller knows a newer version, which another activation has recorded.
-                    StartOver(_epoch);
+                    InvalidateLoadedState(_epoch);
                     continue;
                 }
 
-                if (await Try(command, decide, extras, cancellation) is { } outcome)
+                if (await TryRecord(command, decide, extras, cancellation) is { } outcome)
                 {
-                    _diagnostics.Decided(_definition.Name, outcome);
+                    _diagnostics.CountDecision(_definition.GrainTypeName, outcome);
                     return outcome;
                 }
             }
@@ -108,22 +108,22 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         {
             if (extras.ErasesTexts)
             {
-                _snapshots.Resume();
+                _snapshots.ResumeSaving();
             }
 
             _running.Remove(command.Id);
         }
     }
 
-    public async Task<TState> StateAt(long version, CancellationToken cancellation)
+    public async Task<TState> ReadStateAtVersion(long version, CancellationToken cancellation)
     {
-        if (version == Durable.Version)
+        if (version == DurableState.Version)
         {
-            return Durable.State;
+            return DurableState.State;
         }
 
-        var state = _definition.Empty;
-        await foreach (var (recorded, after) in History(cancellation))
+        var state = _definition.InitialState;
+        await foreach (var (recorded, after) in ReadHistory(cancellation))
         {
             if (recorded.Version > version)
             {
@@ -136,11 +136,11 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         return state;
     }
 
-    public async IAsyncEnumerable<(RecordedEvent Event, TState After)> History(
+    public async IAsyncEnumerable<(RecordedEvent Event, TState After)> ReadHistory(
         [EnumeratorCancellation] CancellationToken cancellation
     )
     {
-        var state = _definition.Empty;
+        var state = _definition.InitialState;
         var version = 0L;
         while (true)
         {
@@ -159,14 +159,14 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         }
     }
 
-    public async Task<ImmutableArray<TEvent>> ErasedAgain(
+    public async Task<ImmutableArray<TEvent>> RepeatedErasureEvents(
         ImmutableArray<string> hashes,
         StoredText reason,
         CancellationToken cancellation
     )
     {
         var history = ImmutableArray.CreateBuilder<(TEvent Change, TState After)>();
-        await foreach (var (recorded, after) in History(cancellation))
+        await foreach (var (recorded, after) in ReadHistory(cancellation))
         {
             history.Add((EventJson<TEvent>.Read(recorded.Type, recorded.Payload), after));
             hashes = hashes.RemoveAll(it => ErasedTexts.Lists(recorded, it));
@@ -174,29 +174,29 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
 
         return hashes.IsEmpty || history.Count == 0
             ? []
-            : [.. _definition.ErasedAgain(new(_id, history.ToImmutable(), hashes, reason, _clock.Now()))];
+            : [.. _definition.RepeatedErasureEvents(new(_id, history.ToImmutable(), hashes, reason, _clock.Now()))];
     }
 
     public Task MarkDelivered(long version, CancellationToken cancellation)
     {
-        Outbox = Outbox.Remove(version);
+        UndeliveredMessages = UndeliveredMessages.Remove(version);
         return _store.MarkDelivered(Stream, version, cancellation);
     }
 
-    public async Task Settled(CancellationToken cancellation)
+    public async Task WaitUntilSettled(CancellationToken cancellation)
     {
         await _lastAppend.WaitAsync(cancellation);
-        await UpToDate(cancellation);
+        await WaitUntilUpToDate(cancellation);
     }
 
-    public Task Refresh(CancellationToken cancellation)
+    public Task ReadNewEvents(CancellationToken cancellation)
     {
-        StartOver(_epoch);
-        return UpToDate(cancellation);
+        InvalidateLoadedState(_epoch);
+        return WaitUntilUpToDate(cancellation);
     }
 
     /// <summary>One attempt; null if the state has changed and it must be repeated.</summary>
-    private async Task<Outcome<Versioned<TState>>?> Try(
+    private async Task<Outcome<Versioned<TState>>?> TryRecord(
         Command command,
         Func<TState, Decision<TEvent>> decide,
         AppendExtras extras,
@@ -206,18 +206,18 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         var before = _decided;
         var previousAppend = _lastAppend;
         var decision = decide(before.State);
-        var refusal = decision.Refusal ?? CommonRefusals.IfStale(command, before.Version);
+        var refusal = decision.Refusal ?? CommonRefusals.CheckExpectedVersion(command, before.Version);
         var hasNoEvents = decision.Events.IsDefaultOrEmpty;
         if (_loading is null && (refusal is not null || hasNoEvents))
         {
             return null; // the stream was only assumed to be empty, and no event would check that
         }
 
-        if (refusal is not null || (hasNoEvents && extras.RememberNothing))
+        if (refusal is not null || (hasNoEvents && extras.SkipsEmptyCommand))
         {
             if (await _store.FindCommand(command.Id, cancellation) is { } first)
             {
-                return await Replay(command, first, extras, cancellation);
+                return await ReplayCommand(command, first, extras, cancellation);
             }
 
             // Return a refusal or a no-op only after the state that it was based on is durable.
@@ -234,8 +234,8 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         var after = hasNoEvents
             ? before
             : new(decision.Events.Aggregate(before.State, _definition.With), before.Version + decision.Events.Length);
-        var request = Request(command, before, decision, extras);
-        var appending = Commit(request, after, previousAppend);
+        var request = BuildAppendRequest(command, before, decision, extras);
+        var appending = AppendAndUpdateDurableState(request, after, previousAppend);
         if (!hasNoEvents)
         {
             _decided = after;
@@ -245,28 +245,28 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
 
         return await appending switch
         {
-            AppendResult.Appended appended => await Answer(after, appended.Position, cancellation),
-            AppendResult.Repeated repeated => await Replay(command, repeated.First, extras, cancellation),
-            AppendResult.Broken broken => CommonRefusals.ByRule(broken.Rule),
+            AppendResult.Appended appended => await SuccessWhenUpToDate(after, appended.Position, cancellation),
+            AppendResult.DuplicateCommand repeated => await ReplayCommand(command, repeated.OriginalCommand, extras, cancellation),
+            AppendResult.ConstraintViolated broken => CommonRefusals.ConstraintViolation(broken.ConstraintName),
             _ => null,
         };
     }
 
-    private async Task<Outcome<Versioned<TState>>> Answer(
+    private async Task<Outcome<Versioned<TState>>> SuccessWhenUpToDate(
         Versioned<TState> after,
         long position,
         CancellationToken cancellation
     )
     {
         // Afterwards the outbox messages up to this event are known, too.
-        await UpToDate(cancellation);
+        await WaitUntilUpToDate(cancellation);
         return new(after, Refusal: null, position, Replayed: false);
     }
 
-    private async Task<AppendResult> Commit(AppendRequest request, Versioned<TState> after, Task<bool> previousAppend)
+    private async Task<AppendResult> AppendAndUpdateDurableState(AppendRequest request, Versioned<TState> after, Task<bool> previousAppend)
     {
         var epoch = _epoch;
-        using var append = _diagnostics.Begin(request);
+        using var append = _diagnostics.BeginAppend(request);
         try
         {
             // Not the caller's token: other decisions may already build on this append.
@@ -275,25 +275,25 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             await previousAppend; // process results in the order of the appends
             if (result is not AppendResult.Appended)
             {
-                StartOver(epoch);
+                InvalidateLoadedState(epoch);
             }
-            else if (epoch == _epoch && after.Version > Durable.Version)
+            else if (epoch == _epoch && after.Version > DurableState.Version)
             {
-                Durable = after;
+                DurableState = after;
                 _loading ??= Task.CompletedTask; // the append has shown that the stream was as assumed
-                if (request.Message is not null)
+                if (request.OutboxJson is not null)
                 {
-                    Outbox = Outbox.Add(after.Version, request.Message);
+                    UndeliveredMessages = UndeliveredMessages.Add(after.Version, request.OutboxJson);
                 }
 
-                _snapshots.SaveIfDue(Durable);
+                _snapshots.SaveIfDue(DurableState);
             }
 
             return result;
         }
         catch
         {
-            StartOver(epoch);
+            InvalidateLoadedState(epoch);
             throw;
         }
     }
@@ -311,26 +311,26 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
     }
 
     /// <summary>Waits until the state in memory matches the database.</summary>
-    private async Task UpToDate(CancellationToken cancellation)
+    private async Task WaitUntilUpToDate(CancellationToken cancellation)
     {
-        while (Loaded() is { IsCompletedSuccessfully: false } loading)
+        while (EnsureLoading() is { IsCompletedSuccessfully: false } loading)
         {
             await loading.WaitAsync(cancellation);
         }
     }
 
     /// <summary>Loads once for all callers. After a failure, the next caller tries again.</summary>
-    private Task Loaded()
+    private Task EnsureLoading()
     {
         if (_loading is null or { IsFaulted: true } or { IsCanceled: true })
         {
-            _loading = Read();
+            _loading = LoadFromStore();
         }
 
         return _loading;
     }
 
-    private void StartOver(int epoch)
+    private void InvalidateLoadedState(int epoch)
     {
         if (epoch == _epoch)
         {
@@ -339,7 +339,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         }
     }
 
-    private AppendRequest Request(
+    private AppendRequest BuildAppendRequest(
         Command command,
         Versioned<TState> before,
         Decision<TEvent> decision,
@@ -358,47 +358,47 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             var next = _definition.With(state, change);
             AppliedEvent<TState, TEvent> applied = new(_id, change, state, next, ++version, at)
             {
-                ServerCommand = command.By.Organisation is null ? command.Id : null,
+                ServerCommandId = command.By.Organisation is null ? command.Id : null,
             };
-            var audit = AuditRows.Of(_definition.Concerned(applied), command.By.Organisation?.Value);
-            var (payload, taken) = _definition.Texts.Take(EventJson<TEvent>.Write(change));
+            var audit = AuditRows.Of(_definition.AffectedOrganisations(applied), command.By.Organisation?.Value);
+            var (payload, taken) = _definition.TextLocations.ExtractTexts(EventJson<TEvent>.Write(change));
             texts = taken is null ? texts : texts.Add(taken);
-            events.Add(new(EventJson<TEvent>.NameOf(change), payload, [.. _definition.Rows(applied), .. audit]));
+            events.Add(new(EventJson<TEvent>.NameOf(change), payload, [.. _definition.ReadModelRows(applied), .. audit]));
             state = next;
         }
 
         for (var i = 0; i < events.Count - 1; i++)
         {
-            var later = events.Skip(i + 1).SelectMany(it => it.Rows).Where(row => row.IsWhole);
+            var later = events.Skip(i + 1).SelectMany(it => it.ReadModelRows).Where(row => row.OverwritesWholeRow);
             var rows = events[i]
-                .Rows.RemoveAll(row =>
-                    row.IsWhole && later.Any(it => it.Sql == row.Sql && Equals(it.Values[0], row.Values[0]))
+                .ReadModelRows.RemoveAll(row =>
+                    row.OverwritesWholeRow && later.Any(it => it.Sql == row.Sql && Equals(it.Values[0], row.Values[0]))
                 );
-            events[i] = events[i] with { Rows = rows };
+            events[i] = events[i] with { ReadModelRows = rows };
         }
 
         // A text that no event names would stay forever: nobody could see or redact it.
         texts = texts.RemoveAll(text => !events.Any(it => it.Payload.Contains(text.Hash, StringComparison.Ordinal)));
-        var message = changes.IsDefaultOrEmpty ? null : _definition.MessageFor(before.State, state);
-        var follows = before.Version > Durable.Version ? _last : null;
+        var message = changes.IsDefaultOrEmpty ? null : _definition.OutboxMessageFor(before.State, state);
+        var follows = before.Version > DurableState.Version ? _last : null;
         return new(
             Stream: Stream,
-            Expected: before.Version,
+            ExpectedVersion: before.Version,
             Events: events.MoveToImmutable(),
             Texts: texts,
-            Personal: extras.Personal.AddRange(decision.Personal ?? []),
-            Message: message,
-            Command: new(command.Id, command.Fingerprint),
+            ExtraStatements: extras.ExtraStatements.AddRange(decision.ExtraStatements ?? []),
+            OutboxJson: message,
+            CommandToRemember: new(command.Id, command.Fingerprint),
             By: command.By,
             At: at,
-            Follows: follows
+            PrecedingAppend: follows
         )
         {
-            Shared = decision.Shared?.Invoke(version, at) ?? [],
+            SharedEvents = decision.SharedEvents?.Invoke(version, at) ?? [],
         };
     }
 
-    private async Task<Outcome<Versioned<TState>>> Replay(
+    private async Task<Outcome<Versioned<TState>>> ReplayCommand(
         Command command,
         RecordedCommand first,
         AppendExtras extras,
@@ -410,35 +410,35 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             return CommonRefusals.Mismatch;
         }
 
-        if (first.Version > Durable.Version)
+        if (first.Version > DurableState.Version)
         {
-            StartOver(_epoch); // another activation carried it out
+            InvalidateLoadedState(_epoch); // another activation carried it out
         }
 
-        await UpToDate(cancellation);
+        await WaitUntilUpToDate(cancellation);
 
         // Without a remembered result the current state is returned, and a long stream is not replayed.
         var state =
-            extras.RememberNothing || extras.NeedsNoHistory
-                ? Durable
-                : new(await StateAt(first.Version, cancellation), first.Version);
+            extras.SkipsEmptyCommand || extras.NeedsNoHistory
+                ? DurableState
+                : new(await ReadStateAtVersion(first.Version, cancellation), first.Version);
         return new Outcome<Versioned<TState>>(state, Refusal: null, first.Position, Replayed: true);
     }
 
-    public Task Load(CancellationToken cancellation) => UpToDate(cancellation);
+    public Task Load(CancellationToken cancellation) => WaitUntilUpToDate(cancellation);
 
-    private async Task Read()
+    private async Task LoadFromStore()
     {
         var epoch = _epoch;
         await _lastAppend; // and every append before it
-        var state = Durable;
+        var state = DurableState;
         var limit = state.Version == 0 ? ShortestWithSnapshot : PageSize;
         for (var isMore = true; isMore; limit = PageSize)
         {
             var page = await _store.Read(Stream, state.Version, limit, CancellationToken.None);
             isMore = page.Length == limit;
             var snapshot = isMore && limit == ShortestWithSnapshot ? await _snapshots.Read() : null;
-            state = snapshot ?? page.Aggregate(state, Apply);
+            state = snapshot ?? page.Aggregate(state, ApplyRecordedEvent);
         }
 
         // A message belongs to an event, so that a new stream has none.
@@ -446,13 +446,13 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             _definition.HasOutbox && state.Version > 0 ? await _store.ReadOutbox(Stream, CancellationToken.None) : [];
         if (epoch == _epoch)
         {
-            Durable = _decided = state;
-            Outbox = undelivered.ToImmutableSortedDictionary(it => it.Version, it => it.Message);
+            DurableState = _decided = state;
+            UndeliveredMessages = undelivered.ToImmutableSortedDictionary(it => it.Version, it => it.Json);
             _lastAppend = Task.FromResult(true);
         }
     }
 
-    private Versioned<TState> Apply(Versioned<TState> current, RecordedEvent recorded)
+    private Versioned<TState> ApplyRecordedEvent(Versioned<TState> current, RecordedEvent recorded)
     {
         var change = EventJson<TEvent>.Read(recorded.Type, recorded.Payload);
         return new(_definition.With(current.State, change), recorded.Version);

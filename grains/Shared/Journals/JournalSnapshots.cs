@@ -18,7 +18,7 @@ internal sealed partial class JournalSnapshots<TState, TEvent>(
     /// <summary>The state as of the newest snapshot; null if there is none that can be read.</summary>
     public async Task<Versioned<TState>?> Read()
     {
-        if (await store.Read() is not { State: { } json } saved || saved.Form != definition.SnapshotForm)
+        if (await store.Read() is not { State: { } json } saved || saved.Form != definition.SnapshotFormatVersion)
         {
             return null;
         }
@@ -40,9 +40,9 @@ internal sealed partial class JournalSnapshots<TState, TEvent>(
         }
     }
 
-    /// <summary>Removes the snapshot, which can have texts that are about to be erased, and saves none until <see cref="Resume"/>.</summary>
+    /// <summary>Removes the snapshot, which can have texts that are about to be erased, and saves none until <see cref="ResumeSaving"/>.</summary>
     /// <exception cref="Exception">The storage is unavailable.</exception>
-    public async Task Suspend()
+    public async Task RemoveAndSuspend()
     {
         _suspended++;
         await _saving;
@@ -50,8 +50,8 @@ internal sealed partial class JournalSnapshots<TState, TEvent>(
         _savedVersion = 0;
     }
 
-    /// <summary>Must follow each <see cref="Suspend"/>, also one that failed.</summary>
-    public void Resume() => _suspended--;
+    /// <summary>Must follow each <see cref="RemoveAndSuspend"/>, also one that failed.</summary>
+    public void ResumeSaving() => _suspended--;
 
     private async Task Save(Versioned<TState> durable)
     {
@@ -61,7 +61,7 @@ internal sealed partial class JournalSnapshots<TState, TEvent>(
                 new()
                 {
                     Version = durable.Version,
-                    Form = definition.SnapshotForm,
+                    Form = definition.SnapshotFormatVersion,
                     State = JournalJson.Write(durable.State),
                 }
             );

@@ -11,7 +11,7 @@ internal static class OptimisticWrite
     public const int MostAttempts = 5;
 
     /// <summary>Returns the first outcome that is not a refusal of outdated work, or else the last refusal.</summary>
-    public static async Task<Outcome<T>> Retry<T>(Func<Task<WriteAttempt<T>>> prepareAndRecord)
+    public static async Task<Outcome<T>> RetryWhileOutdated<T>(Func<Task<WriteAttempt<T>>> prepareAndRecord)
     {
         for (var attempt = 1; ; attempt++)
         {
@@ -24,7 +24,7 @@ internal static class OptimisticWrite
     }
 
     /// <summary>The attempt of a decision that has a refusal of its own for a concurrent change.</summary>
-    public static WriteAttempt<T> OutdatedIf<T>(this Outcome<T> outcome, Refusal conflict) =>
+    public static WriteAttempt<T> OutdatedIfRefusedWith<T>(this Outcome<T> outcome, Refusal conflict) =>
         new(outcome, outcome.Refusal?.Code == conflict.Code);
 }
 

@@ -14,7 +14,7 @@ internal sealed class OutboxDispatcher(TimeProvider clock)
     /// <param name="deliver">Delivers the message of a version. It must be safe to repeat.</param>
     /// <param name="failed">Called with the error if a message could not be delivered now.</param>
     /// <param name="cancellation">Stops waiting. The delivery continues.</param>
-    public async Task DispatchSoon<TState, TEvent>(
+    public async Task DispatchAndWaitBriefly<TState, TEvent>(
         IJournal<TState, TEvent> journal,
         Func<long, string, Task> deliver,
         Action<Exception> failed,
@@ -23,7 +23,7 @@ internal sealed class OutboxDispatcher(TimeProvider clock)
     {
         try
         {
-            await Once(journal, deliver, failed).WaitAsync(timeout, clock, cancellation);
+            await JoinOrStartDelivery(journal, deliver, failed).WaitAsync(timeout, clock, cancellation);
         }
         catch (Exception e) when (e is TimeoutException or OperationCanceledException)
         {
@@ -39,12 +39,12 @@ internal sealed class OutboxDispatcher(TimeProvider clock)
         CancellationToken cancellation
     )
     {
-        await journal.Refresh(cancellation);
-        return await Once(journal, deliver, failed).WaitAsync(cancellation);
+        await journal.ReadNewEvents(cancellation);
+        return await JoinOrStartDelivery(journal, deliver, failed).WaitAsync(cancellation);
     }
 
     /// <summary>Never throws: undelivered messages are tried again later.</summary>
-    private Task<bool> Once<TState, TEvent>(
+    private Task<bool> JoinOrStartDelivery<TState, TEvent>(
         IJournal<TState, TEvent> journal,
         Func<long, string, Task> deliver,
         Action<Exception> failed
@@ -52,13 +52,13 @@ internal sealed class OutboxDispatcher(TimeProvider clock)
     {
         if (_delivery.IsCompleted)
         {
-            _delivery = All(journal, deliver, failed);
+            _delivery = DeliverAll(journal, deliver, failed);
         }
 
         return _delivery;
     }
 
-    private static async Task<bool> All<TState, TEvent>(
+    private static async Task<bool> DeliverAll<TState, TEvent>(
         IJournal<TState, TEvent> journal,
         Func<long, string, Task> deliver,
         Action<Exception> failed
@@ -66,12 +66,12 @@ internal sealed class OutboxDispatcher(TimeProvider clock)
     {
         try
         {
-            while (!journal.Outbox.IsEmpty)
+            while (!journal.UndeliveredMessages.IsEmpty)
             {
-                var (version, message) = journal.Outbox.First();
-                FailurePoint.Reach("before-tell");
+                var (version, message) = journal.UndeliveredMessages.First();
+                FailurePoint.TriggerIfSelected("before-tell");
                 await deliver(version, message);
-                FailurePoint.Reach("after-tell");
+                FailurePoint.TriggerIfSelected("after-tell");
                 await journal.MarkDelivered(version, CancellationToken.None);
             }
 

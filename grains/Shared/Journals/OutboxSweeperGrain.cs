@@ -14,7 +14,7 @@ internal sealed partial class OutboxSweeperGrain(IEventStore store, TimeProvider
 {
     private const int SideBySide = 20;
 
-    protected override TimeSpan? Rest => null;
+    protected override TimeSpan? TimerPeriod => null;
 
     /// <summary>Includes messages that were recorded just now: delivering twice is harmless. Never throws, because the next sweep tries again.</summary>
     protected override async Task Poll(CancellationToken cancellation)
@@ -26,7 +26,7 @@ internal sealed partial class OutboxSweeperGrain(IEventStore store, TimeProvider
                 await store.StreamsWithOutbox(after, SideBySide, CancellationToken.None) is { IsEmpty: false } streams
             )
             {
-                await Task.WhenAll(streams.Select(Deliver));
+                await Task.WhenAll(streams.Select(TryDeliverOutbox));
                 after = streams[^1];
             }
         }
@@ -37,7 +37,7 @@ internal sealed partial class OutboxSweeperGrain(IEventStore store, TimeProvider
     }
 
     /// <summary>One unreachable grain does not delay the others.</summary>
-    private async Task Deliver(string stream)
+    private async Task TryDeliverOutbox(string stream)
     {
         try
         {

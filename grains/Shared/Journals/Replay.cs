@@ -7,48 +7,48 @@ namespace NetworkBackend.Shared.Journals;
 internal interface IReplay
 {
     /// <summary>The grain type: the first part of its streams' names.</summary>
-    string Name { get; }
+    string GrainTypeName { get; }
 
     /// <summary>The read model tables that it writes. Several aggregates may share a table.</summary>
     ImmutableArray<string> Tables { get; }
 
     /// <summary>Starts at a stream's first event.</summary>
-    IStreamReplay Start(string stream);
+    IStreamReplay StartStream(string stream);
 }
 
 /// <summary>Rebuilds the rows of one stream, event by event.</summary>
 internal interface IStreamReplay
 {
     /// <summary>The rows of the next event.</summary>
-    ImmutableArray<Statement> Next(RecordedEvent recorded);
+    ImmutableArray<Statement> RowsForNextEvent(RecordedEvent recorded);
 }
 
 internal sealed class Replay<TState, TEvent>(IAggregateDefinition<TState, TEvent> definition) : IReplay
     where TEvent : class
 {
-    public string Name => definition.Name;
+    public string GrainTypeName => definition.GrainTypeName;
 
     public ImmutableArray<string> Tables { get; } = [.. definition.Tables, AuditRows.Table];
 
-    public IStreamReplay Start(string stream) => new OfStream(definition, GrainAccess.IdOfStream(stream));
+    public IStreamReplay StartStream(string stream) => new StreamReplay(definition, GrainAccess.IdOfStream(stream));
 
-    private sealed class OfStream(IAggregateDefinition<TState, TEvent> definition, string id) : IStreamReplay
+    private sealed class StreamReplay(IAggregateDefinition<TState, TEvent> definition, string id) : IStreamReplay
     {
-        private TState _state = definition.Empty;
+        private TState _state = definition.InitialState;
 
-        public ImmutableArray<Statement> Next(RecordedEvent recorded)
+        public ImmutableArray<Statement> RowsForNextEvent(RecordedEvent recorded)
         {
             var change = EventJson<TEvent>.Read(recorded.Type, recorded.Payload);
             var before = _state;
             _state = definition.With(before, change);
             AppliedEvent<TState, TEvent> happened = new(id, change, before, _state, recorded.Version, recorded.At)
             {
-                ServerCommand = recorded.Organisation is null ? recorded.Command : null,
+                ServerCommandId = recorded.Organisation is null ? recorded.CommandId : null,
             };
             return
             [
-                .. definition.Rows(happened),
-                .. AuditRows.Of(definition.Concerned(happened), recorded.Organisation),
+                .. definition.ReadModelRows(happened),
+                .. AuditRows.Of(definition.AffectedOrganisations(happened), recorded.Organisation),
             ];
         }
     }

@@ -16,7 +16,7 @@ internal static class SideTables
         CancellationToken cancellation
     ) => store.TryWrite(rows, at, cancellation);
 
-    /// <summary>The same for statements with a <see cref="Statement.Rule"/>. Returns false if a rule refused them; then nothing was written.</summary>
+    /// <summary>The same for statements with a <see cref="Statement.ConstraintName"/>. Returns false if a rule refused them; then nothing was written.</summary>
     /// <exception cref="StorageException">The result is unknown.</exception>
     public static async Task<bool> TryWrite(
         this IEventStore store,
@@ -27,16 +27,16 @@ internal static class SideTables
         await store.Append(
             new(
                 Stream: "beside",
-                Expected: 0,
+                ExpectedVersion: 0,
                 Events: [],
                 Texts: [],
-                Personal: rows,
-                Message: null,
-                Command: null,
+                ExtraStatements: rows,
+                OutboxJson: null,
+                CommandToRemember: null,
                 By: Caller.System,
                 At: at
             ),
             cancellation
         )
-            is not AppendResult.Broken;
+            is not AppendResult.ConstraintViolated;
 }

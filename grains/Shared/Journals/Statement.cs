@@ -7,39 +7,39 @@ namespace NetworkBackend.Shared.Journals;
 /// <summary>One portable SQL statement with its values, understood alike by SQLite and PostgreSQL.</summary>
 /// <param name="Sql">The text, with <c>@p0</c>, <c>@p1</c>, … where values go. The same format gives the same text, so that it is prepared once.</param>
 /// <param name="Values">The values in order: null, string, long, int, bool, DateTimeOffset, byte[], or <see cref="EventPosition"/>.</param>
-/// <param name="Rule">When set, the statement must affect a row; otherwise the whole append is refused as <see cref="AppendResult.Broken"/> with this
+/// <param name="ConstraintName">When set, the statement must affect a row; otherwise the whole append is refused as <see cref="AppendResult.ConstraintViolated"/> with this
 /// rule.</param>
-internal sealed record Statement(string Sql, ImmutableArray<object?> Values, string? Rule = null)
+internal sealed record Statement(string Sql, ImmutableArray<object?> Values, string? ConstraintName = null)
 {
     /// <summary>True for statements that erase personal data or texts. The storage then also removes the bytes from its files.</summary>
-    public bool Erases { get; init; }
+    public bool IsErasure { get; init; }
 
     /// <summary>True for statements that add something which the storage has to copy to <c>erased.log</c>.</summary>
     public bool LogsRemoval { get; init; }
 
     /// <summary>For a statement that erases texts of the stream: true for their hashes. Unsaved forms lose their words too.</summary>
-    public Func<string, bool>? ErasesText { get; init; }
+    public Func<string, bool>? ErasesTextWithHash { get; init; }
 
     /// <summary>True for upserts that overwrite a whole row, whose key is the first value. An append runs only the last one for each row.</summary>
-    public bool IsWhole { get; init; }
+    public bool OverwritesWholeRow { get; init; }
 
     /// <summary>
     /// For upserts that add to a count, and whose key is the first value: the index of the <c>long</c> that they add. A
     /// commit runs only the last one for each row, with the sum.
     /// </summary>
-    public int? Increment { get; init; }
+    public int? IncrementIndex { get; init; }
 
     /// <summary>Turns each interpolated value into a parameter, never into SQL text.</summary>
     public static Statement Of(FormattableString sql, string? rule = null) =>
-        new(Texts.GetValue(sql.Format, _ => Text(sql)), [.. sql.GetArguments()], rule);
+        new(SqlByFormat.GetValue(sql.Format, _ => ToParameterisedSql(sql)), [.. sql.GetArguments()], rule);
 
-    /// <summary>A statement that erases personal data or texts, see <see cref="Erases"/>.</summary>
-    public static Statement Erasing(FormattableString sql) => Of(sql) with { Erases = true };
+    /// <summary>A statement that erases personal data or texts, see <see cref="IsErasure"/>.</summary>
+    public static Statement Erasing(FormattableString sql) => Of(sql) with { IsErasure = true };
 
     /// <summary>The SQL of each format string, by reference: those in the code are always the same objects.</summary>
-    private static ConditionalWeakTable<string, string> Texts { get; } = [];
+    private static ConditionalWeakTable<string, string> SqlByFormat { get; } = [];
 
-    private static string Text(FormattableString sql)
+    private static string ToParameterisedSql(FormattableString sql)
     {
         var names = new object[sql.ArgumentCount];
         for (var i = 0; i < names.Length; i++)

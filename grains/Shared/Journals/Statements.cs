@@ -6,7 +6,7 @@ namespace NetworkBackend.Shared.Journals;
 internal static class Statements
 {
     /// <summary>Appends a list of values to a query that ends in <c>IN</c>. The query's own parameters <c>@p0</c>, <c>@p1</c>, … come first.</summary>
-    public static Statement In(string query, IEnumerable<string> values, params object?[] own)
+    public static Statement WithInList(string query, IEnumerable<string> values, params object?[] own)
     {
         object?[] list = [.. values];
         var holes = string.Join(

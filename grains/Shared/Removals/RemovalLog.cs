@@ -39,17 +39,17 @@ internal sealed class RemovalLog<TState, TEvent>(
     {
         if (command.IsExpiry)
         {
-            return (decide, extras with { Personal = RemovalRows.Unlogged(extras.Personal) });
+            return (decide, extras with { ExtraStatements = RemovalRows.Unlogged(extras.ExtraStatements) });
         }
 
         Func<TState, IEnumerable<Removal>>? stepsOfEdit = null;
-        if (edited is not null && extras.Personal.Any(it => it.ErasesText is not null))
+        if (edited is not null && extras.ExtraStatements.Any(it => it.ErasesTextWithHash is not null))
         {
             stepsOfEdit = await StepsOfEdit(journal, edited, extras.Texts, cancellation);
-            var deletesTexts = extras.Personal.ToLookup(it => it.ErasesText is not null);
+            var deletesTexts = extras.ExtraStatements.ToLookup(it => it.ErasesTextWithHash is not null);
             extras = extras with
             {
-                Personal = [.. deletesTexts[false], .. RemovalRows.Unlogged([.. deletesTexts[true]])],
+                ExtraStatements = [.. deletesTexts[false], .. RemovalRows.Unlogged([.. deletesTexts[true]])],
             };
         }
 
@@ -58,7 +58,7 @@ internal sealed class RemovalLog<TState, TEvent>(
         Decision<TEvent> Decide(TState before)
         {
             var decision = decide(before);
-            if (decision.Refusal is not null || ReferenceEquals(before, definition.Empty))
+            if (decision.Refusal is not null || ReferenceEquals(before, definition.InitialState))
             {
                 return decision;
             }
@@ -68,7 +68,7 @@ internal sealed class RemovalLog<TState, TEvent>(
             var rows = steps
                 .Concat(stepsOfEdit?.Invoke(after) ?? [])
                 .Select(it => RemovalRows.Log(journal.Stream, it, clock.Now()));
-            return decision with { Personal = [.. decision.Personal ?? [], .. rows] };
+            return decision with { ExtraStatements = [.. decision.ExtraStatements ?? [], .. rows] };
         }
     }
 
@@ -80,17 +80,17 @@ internal sealed class RemovalLog<TState, TEvent>(
     )
     {
         var stream = journal.Stream;
-        var state = journal.Durable.State;
+        var state = journal.DurableState.State;
         RemovalContext context = new(stream, clock.Now());
         if (removals?.RequiredCentre(removal) is { } centre && !await IsOpen(centre, cancellation))
         {
-            return new(Decision.AlreadySo, AppendExtras.Silent);
+            return new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
         }
 
         if (edited is null || removal.Kind is not (WordsRemoved or VersionsErased))
         {
             var decision = removals?.Repeat(state, removal, context) ?? Decision.AlreadySo;
-            return new(decision, AppendExtras.Silent with { Texts = [RemovalContext.Reason] });
+            return new(decision, AppendExtras.SkipIfNoEvents with { Texts = [RemovalContext.Reason] });
         }
 
         string[] hashes = [.. edited.Hashes(state)];
@@ -102,7 +102,7 @@ internal sealed class RemovalLog<TState, TEvent>(
         var texts = await store.ReadTexts(stream, hashes, cancellation);
         if (!edited.Fields(state, texts, Today).Any(it => it.Field == removal.Subject && it.Text.Length > 0))
         {
-            return new(Decision.AlreadySo, AppendExtras.Silent);
+            return new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
         }
 
         var (change, left) = edited.Empty(state, texts, removal.Subject, context.Now);
@@ -115,17 +115,17 @@ internal sealed class RemovalLog<TState, TEvent>(
         }
         else
         {
-            erasure = ErasedTexts.Of(stream, replaced) with { Remaining = [EventJson<TEvent>.Write(change)] };
+            erasure = ErasedTexts.Of(stream, replaced) with { RemainingPayloads = [EventJson<TEvent>.Write(change)] };
         }
 
         ImmutableArray<TEvent> events = [change, .. edited.Redaction(replaced)];
-        return new(events, erasure with { Personal = RemovalRows.Unlogged(erasure.Personal).Add(task) });
+        return new(events, erasure with { ExtraStatements = RemovalRows.Unlogged(erasure.ExtraStatements).Add(task) });
     }
 
     /// <summary>The task for an item whose correction is lost, while the version in the backup had to be erased again.</summary>
     public ImmutableArray<Statement> TaskAfterErasure(IJournal<TState, TEvent> journal, ImmutableArray<string> hashes)
     {
-        var owner = removals?.OwnerOfErased(journal.Durable.State, hashes, GrainAccess.IdOfStream(journal.Stream));
+        var owner = removals?.OwnerOfErased(journal.DurableState.State, hashes, GrainAccess.IdOfStream(journal.Stream));
         return owner is null
             ? []
             : [RemovalRows.AddTask(owner, RestoreTaskTypes.Texts, journal.Stream, FieldText.Erased)];
@@ -149,11 +149,11 @@ internal sealed class RemovalLog<TState, TEvent>(
         CancellationToken cancellation
     )
     {
-        await journal.Settled(cancellation);
-        List<TState> versions = journal.Durable.Version == 0 ? [] : [journal.Durable.State];
+        await journal.WaitUntilSettled(cancellation);
+        List<TState> versions = journal.DurableState.Version == 0 ? [] : [journal.DurableState.State];
         if (concept.KeepsVersions)
         {
-            versions = await journal.History(cancellation).Select(it => it.After).ToListAsync(cancellation);
+            versions = await journal.ReadHistory(cancellation).Select(it => it.After).ToListAsync(cancellation);
         }
 
         var stored = await store.ReadTexts(journal.Stream, [.. versions.SelectMany(concept.Hashes)], cancellation);

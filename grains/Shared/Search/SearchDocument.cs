@@ -58,7 +58,7 @@ internal sealed record SearchDocument
         List<Statement> rows = [];
         if (before is not null)
         {
-            rows.Add(Statement.Of($"DELETE FROM search_document WHERE kind = {before.Kind.Word()} AND id = {id}"));
+            rows.Add(Statement.Of($"DELETE FROM search_document WHERE kind = {before.Kind.LowerCaseName()} AND id = {id}"));
         }
 
         if (after is not null)
@@ -75,7 +75,7 @@ internal sealed record SearchDocument
     /// </summary>
     public static long Number(DateTimeOffset? dated, ThingKind kind, string id)
     {
-        var digest = SHA256.HashData(Encoding.UTF8.GetBytes($"{kind.Word()}/{id}"));
+        var digest = SHA256.HashData(Encoding.UTF8.GetBytes($"{kind.LowerCaseName()}/{id}"));
         return ((Milliseconds(dated) + (dated is null && kind == ThingKind.Centre ? 1 : 0)) << 20)
             | (BinaryPrimitives.ReadUInt32BigEndian(digest) & 0xF_FFFF);
     }
@@ -101,7 +101,7 @@ internal sealed record SearchDocument
         object?[] values =
         [
             number,
-            Kind.Word(),
+            Kind.LowerCaseName(),
             id,
             Dated,
             JournalJson.Write(Texts),

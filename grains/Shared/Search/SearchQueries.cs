@@ -144,7 +144,7 @@ internal sealed class SearchQueries(
 
     private static FoundRow View(IRow row, int tier) =>
         new(
-            row.Value<ThingKind>("kind"),
+            row.ReadEnum<ThingKind>("kind"),
             row.Text("id"),
             row.TimeOrNull("dated"),
             JournalJson.Read<ImmutableArray<SearchDocumentText>>(row.Text("texts")),
@@ -183,7 +183,7 @@ internal sealed class SearchQueries(
         return found.ToDictionary(it => (it.Stream, it.Hash), it => (it.Title, it.Body));
     }
 
-    private string StreamOf(FoundRow row) => concepts.First(it => it.Name == row.Kind.Word()).StreamOf(row.Id);
+    private string StreamOf(FoundRow row) => concepts.First(it => it.ResourceType == row.Kind.LowerCaseName()).StreamOf(row.Id);
 
     /// <summary>Shows the text in the requested language, or the one with the most matches.</summary>
     private FoundThing Show(

@@ -43,7 +43,7 @@ internal static class SearchLabels
 {
     public const string Public = "a";
 
-    public static string Kind(ThingKind kind) => SearchTerms.Term('k', kind.Word());
+    public static string Kind(ThingKind kind) => SearchTerms.Term('k', kind.LowerCaseName());
 
     public static string Centre(OrganisationId centre) => SearchTerms.Term('o', centre.Value);
 

@@ -37,7 +37,7 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
             new(Centre, [.. selection.Centres.Select(it => it.Value)]),
             new(Member, [.. selection.Members.Select(it => it.Value)]),
             new(OfKind, selection.Kinds),
-            new(ForWhom, [.. selection.ForWhom.Select(it => it.Word())]),
+            new(ForWhom, [.. selection.ForWhom.Select(it => it.LowerCaseName())]),
             new(Topic, selection.Topics),
         }.Where(it => !it.Values.IsEmpty);
 
@@ -51,7 +51,7 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
             Centre => Values.Contains(offering.Owner.Value),
             Network => (offering.Facts.ShownIn ?? []).Any(it => Values.Contains(it.Value)),
             Topic => offering.Facts.Topics.Any(Values.Contains),
-            ForWhom => offering.Facts.ForWhom.Any(it => Values.Contains(it.Word())) || NamesPeople(offering.Facts.Tags),
+            ForWhom => offering.Facts.ForWhom.Any(it => Values.Contains(it.LowerCaseName())) || NamesPeople(offering.Facts.Tags),
             Tag => HasAny(offering.Facts.Tags),
             OfKind => Values.Contains(SelectionRules.NameOf(offering.Facts.Kind)),
             _ => false,
@@ -73,7 +73,7 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
 
     /// <summary>The SQL condition that a column has one of the values.</summary>
     public string In(string column, Conditions where) =>
-        $"{column} IN ({string.Join(", ", Values.Select(where.Value).DefaultIfEmpty("NULL"))})";
+        $"{column} IN ({string.Join(", ", Values.Select(where.AddParameter).DefaultIfEmpty("NULL"))})";
 
     /// <summary>
     /// The condition that an item has one of the values. It reads that item's labels, whereas <c>EXISTS</c> lets
@@ -83,12 +83,12 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
     /// <param name="where">Takes the parameters.</param>
     public string IsAmong(string labels, Conditions where)
     {
-        var hasValue = Conditions.Residual(In("m.value", where));
-        return $"(SELECT 1 FROM {labels} AND m.kind = {where.Value(Kind)} AND {hasValue} LIMIT 1) IS NOT NULL";
+        var hasValue = Conditions.WithoutIndex(In("m.value", where));
+        return $"(SELECT 1 FROM {labels} AND m.kind = {where.AddParameter(Kind)} AND {hasValue} LIMIT 1) IS NOT NULL";
     }
 
     private bool NamesPeople(ImmutableArray<string>? tags) =>
-        SuggestedTag.PeopleIn(tags ?? []).Any(it => Values.Contains(it.Word()));
+        SuggestedTag.PeopleIn(tags ?? []).Any(it => Values.Contains(it.LowerCaseName()));
 
     private bool HasAny(ImmutableArray<string>? tags) => (tags ?? []).Select(SuggestedTag.KeyOf).Any(Values.Contains);
 }

@@ -62,7 +62,7 @@ internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string word
                 row =>
                     (
                         Number: row.Long("number"),
-                        Kind: row.Value<ThingKind>("kind"),
+                        Kind: row.ReadEnum<ThingKind>("kind"),
                         Id: row.Text("id"),
                         Dated: row.TimeOrNull("dated")
                     ),

@@ -44,10 +44,10 @@ internal static class ErasedTexts
     {
         List<string> replaced = [],
             current = [];
-        await foreach (var (recorded, _) in journal.History(cancellation))
+        await foreach (var (recorded, _) in journal.ReadHistory(cancellation))
         {
             if (
-                EventTexts.HashOf(recorded.Payload) is not { } hash
+                EventTexts.TextsHashOf(recorded.Payload) is not { } hash
                 || recorded.Type.EndsWith(Redactions, StringComparison.Ordinal)
             )
             {
@@ -68,37 +68,37 @@ internal static class ErasedTexts
 
     /// <summary>Erases texts of a stream, and leaves a row for each as a trace.</summary>
     public static Statement Erase(string stream, IEnumerable<string> hashes) =>
-        Statements.In(
+        Statements.WithInList(
             "UPDATE content SET title = '', summary = '', body = '', terms = '', redacted = TRUE WHERE stream = @p0 AND hash IN",
             hashes,
             stream
         ) with
         {
-            Erases = true,
-            ErasesText = hashes.Contains,
+            IsErasure = true,
+            ErasesTextWithHash = hashes.Contains,
         };
 
     /// <summary>Deletes texts that others have replaced. No event lists them, so the same words can be written again.</summary>
     public static ImmutableArray<Statement> Delete(string stream, IEnumerable<string> hashes) =>
         [
             .. from some in hashes.Distinct().Chunk(AtOnce)
-            let delete = Statements.In(
+            let delete = Statements.WithInList(
                 "DELETE FROM content WHERE stream = @p0 AND NOT redacted AND hash IN",
                 some,
                 stream
             )
             select delete with
             {
-                Erases = true,
-                ErasesText = some.Contains,
+                IsErasure = true,
+                ErasesTextWithHash = some.Contains,
             },
         ];
 
     /// <summary>The same for all texts of a stream but these.</summary>
     public static Statement EraseOthers(string stream, IEnumerable<string> hashes) =>
-        Statements.In("DELETE FROM content WHERE stream = @p0 AND hash NOT IN", hashes.DefaultIfEmpty(""), stream) with
+        Statements.WithInList("DELETE FROM content WHERE stream = @p0 AND hash NOT IN", hashes.DefaultIfEmpty(""), stream) with
         {
-            Erases = true,
-            ErasesText = it => !hashes.Contains(it),
+            IsErasure = true,
+            ErasesTextWithHash = it => !hashes.Contains(it),
         };
 }

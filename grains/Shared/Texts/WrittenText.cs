@@ -24,7 +24,7 @@ internal static partial class WrittenText
     {
         var plain = Plain(body);
         var summary = body.Length > MostSummarised || OpenEnd().IsMatch(body) ? Summary(body) : Shortened(plain);
-        return new(Hash(title, body), title, summary, body) { Terms = SearchTerms.Of(title, plain) };
+        return new(Hash(title, body), title, summary, body) { SearchIndexTerms = SearchTerms.Of(title, plain) };
     }
 
     /// <summary>

@@ -110,7 +110,7 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
     private async Task<IEnumerable<Row>> Of(string form, CancellationToken cancellation)
     {
         var rows = await readModel.Query(
-            Statements.In(
+            Statements.WithInList(
                 "SELECT id, stream, at, bases, marks FROM recent_erasure WHERE item IN",
                 form.Split('/', '#', '?').Distinct()
             ),

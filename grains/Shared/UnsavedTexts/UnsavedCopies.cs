@@ -12,9 +12,9 @@ namespace NetworkBackend.UnsavedTexts;
 internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent) : ICopiesOfTexts
 {
     /// <summary>Deletes the forms, if nothing is left to edit, or if the erased words are no longer known.</summary>
-    public static Statement Delete(string stream) => OfForms("DELETE FROM unsaved_text", stream) with { Erases = true };
+    public static Statement Delete(string stream) => OfForms("DELETE FROM unsaved_text", stream) with { IsErasure = true };
 
-    public async Task<ImmutableArray<Statement>> EraseWith(
+    public async Task<ImmutableArray<Statement>> ErasureStatementsFor(
         string stream,
         AppendExtras extras,
         CancellationToken cancellation
@@ -23,7 +23,7 @@ internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent)
         var stored = await StreamTexts.Read(readModel, stream, cancellation);
         var byErasure = stored
             .Concat(extras.Texts)
-            .ToLookup(text => extras.Personal.Any(it => it.ErasesText?.Invoke(text.Hash) == true));
+            .ToLookup(text => extras.ExtraStatements.Any(it => it.ErasesTextWithHash?.Invoke(text.Hash) == true));
         if (!byErasure.Contains(true))
         {
             return [];
@@ -32,7 +32,7 @@ internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent)
         string[] remaining =
         [
             .. byErasure[false].SelectMany(StreamTexts.In),
-            .. extras.Remaining.SelectMany(StreamTexts.In),
+            .. extras.RemainingPayloads.SelectMany(StreamTexts.In),
         ];
         string[] erased = [.. byErasure[true].SelectMany(StreamTexts.In).Except(remaining)];
         ErasedWords words = new(erased, remaining);

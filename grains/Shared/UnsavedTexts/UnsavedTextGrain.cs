@@ -173,7 +173,7 @@ internal sealed class UnsavedTextGrain(
             """
         ) with
         {
-            Erases = erases,
+            IsErasure = erases,
         };
         await store.Write([end, .. DeleteContinued(owner, typedForm.Form, continued)], now, cancellation);
     }

@@ -25,7 +25,7 @@ internal sealed class TextHistory(IReadModel readModel, IEventStore store)
         var written = await readModel.Query(
             Events("type, version, payload, at, person, organisation", stream, types, before, limit),
             row =>
-                (Number: row.Long("version"), Texts: textsOf(row.Text("type"), row.Text("payload")), By: row.Author()),
+                (Number: row.Long("version"), Texts: textsOf(row.Text("type"), row.Text("payload")), By: row.ReadAuthorship()),
             cancellation
         );
         var texts = await store.ReadTexts(
@@ -44,7 +44,7 @@ internal sealed class TextHistory(IReadModel readModel, IEventStore store)
     /// <summary>Selects events of some types before a version of a stream, newest first.</summary>
     public static Statement Events(string columns, string stream, string[] types, long before, int limit)
     {
-        var query = Statements.In(
+        var query = Statements.WithInList(
             $"SELECT {columns} FROM journal WHERE stream = @p0 AND version < @p1 AND type IN",
             types,
             stream,

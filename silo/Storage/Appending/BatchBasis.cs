@@ -70,7 +70,7 @@ internal sealed class BatchBasis
         {
             if (!basis.FindHead(request))
             {
-                queries.Add(JournalSql.Head(request.Stream, request.Expected));
+                queries.Add(JournalSql.Head(request.Stream, request.ExpectedVersion));
             }
 
             basis.ends.Add(EndOf(request));
@@ -138,22 +138,22 @@ internal sealed class BatchBasis
 
     /// <summary>The last event that the request writes to its own stream; version 0 for none.</summary>
     private static (string, long) EndOf(AppendRequest request) =>
-        (request.Stream, request.Events.IsEmpty ? 0 : request.Expected + request.Events.Length);
+        (request.Stream, request.Events.IsEmpty ? 0 : request.ExpectedVersion + request.Events.Length);
 
     /// <summary>The streams that get shared events, or a command without events. For other events, the insert itself checks the version.</summary>
     private static IEnumerable<string> NeedTails(AppendRequest request) =>
-        request.Shared.Select(it => it.Stream).Concat(request.Events.IsEmpty ? [request.Stream] : []);
+        request.SharedEvents.Select(it => it.Stream).Concat(request.Events.IsEmpty ? [request.Stream] : []);
 
     /// <summary>Finds the event that the request's first one follows: earlier in the batch, or cached. True also if it follows none.</summary>
     private bool FindHead(AppendRequest request)
     {
-        var head = (request.Stream, request.Expected);
-        if (request.Events.IsEmpty || request.Expected == 0 || ends.Contains(head) || heads.ContainsKey(head))
+        var head = (request.Stream, request.ExpectedVersion);
+        if (request.Events.IsEmpty || request.ExpectedVersion == 0 || ends.Contains(head) || heads.ContainsKey(head))
         {
             return true;
         }
 
-        return cache.Find(request.Stream, request.Expected) is { } cached && heads.TryAdd(head, cached);
+        return cache.Find(request.Stream, request.ExpectedVersion) is { } cached && heads.TryAdd(head, cached);
     }
 
     private bool FindTail(string stream)

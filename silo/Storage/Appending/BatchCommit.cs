@@ -101,14 +101,14 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
     /// </summary>
     private bool IsCurrent(AppendRequest request)
     {
-        var needsVersionCheck = request.Events.IsEmpty && request.Expected != AppendRequest.AnyVersion;
-        if (needsVersionCheck && (tails.GetValueOrDefault(request.Stream)?.Version ?? 0) != request.Expected)
+        var needsVersionCheck = request.Events.IsEmpty && request.ExpectedVersion != AppendRequest.AnyVersion;
+        if (needsVersionCheck && (tails.GetValueOrDefault(request.Stream)?.Version ?? 0) != request.ExpectedVersion)
         {
             return false;
         }
 
-        return request.Follows is not { } follows
-            || (known.TryGetValue((request.Stream, request.Expected), out var head) && head.Append == follows);
+        return request.PrecedingAppend is not { } follows
+            || (known.TryGetValue((request.Stream, request.ExpectedVersion), out var head) && head.Append == follows);
     }
 
     private long Add(int item, long position)
@@ -128,14 +128,14 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         position = AddEvents(item, request, position, at);
         position = AddShared(item, request, position, at);
         var (version, last) = tails.TryGetValue(request.Stream, out var tail) ? (tail.Version, tail.Position) : (0, 0);
-        if (request.Command is { } command)
+        if (request.CommandToRemember is { } command)
         {
             batch.Commands.Add(new(item, request.Stream, command, version, last, at));
         }
 
         batch.Texts.AddRange(request.Texts.Select(text => new TextRow(item, request.Stream, text)));
-        batch.Rows.AddRange(request.Personal.Select(statement => BatchStatement.Of(item, statement, last)));
-        if (request.Message is { } tell)
+        batch.Rows.AddRange(request.ExtraStatements.Select(statement => BatchStatement.Of(item, statement, last)));
+        if (request.OutboxJson is { } tell)
         {
             batch.Messages.Add(new(item, request.Stream, version, tell, at));
         }
@@ -146,7 +146,7 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
 
     private long AddEvents(int item, AppendRequest request, long position, DateTimeOffset at)
     {
-        var version = request.Expected;
+        var version = request.ExpectedVersion;
         foreach (var change in request.Events)
         {
             Add(
@@ -159,11 +159,11 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
                     Person: request.By.Person?.Value,
                     Organisation: request.By.Organisation?.Value,
                     Role: Roles.ToText(request.By.Role),
-                    Command: request.Command?.Id,
+                    Command: request.CommandToRemember?.Id,
                     At: at
                 ),
                 ++position,
-                change.Rows
+                change.ReadModelRows
             );
         }
 
@@ -173,7 +173,7 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
     /// <summary>Appends each shared event after the last event of its stream, in the database or in this batch.</summary>
     private long AddShared(int item, AppendRequest request, long position, DateTimeOffset at)
     {
-        foreach (var change in request.Shared)
+        foreach (var change in request.SharedEvents)
         {
             var version = (tails.GetValueOrDefault(change.Stream)?.Version ?? 0) + 1;
             Add(
@@ -186,11 +186,11 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
                     Person: change.By.Person?.Value,
                     Organisation: change.By.Organisation?.Value,
                     Role: Roles.ToText(change.By.Role),
-                    Command: request.Command?.Id,
+                    Command: request.CommandToRemember?.Id,
                     At: at
                 ),
                 ++position,
-                change.Rows(version)
+                change.RowsForVersion(version)
             );
         }
 
@@ -220,11 +220,11 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
     private async ValueTask<FailedItem?> Commit(ISession session, List<BatchStatement> steps)
     {
         var isRecorded = batch.Events.Count > 0;
-        FailurePoint.Reach("in-transaction", isRecorded);
+        FailurePoint.TriggerIfSelected("in-transaction", isRecorded);
         try
         {
             if (
-                await session.CommitIfExpected(steps, () => FailurePoint.Reach("before-commit", isRecorded)) is
+                await session.CommitIfExpected(steps, () => FailurePoint.TriggerIfSelected("before-commit", isRecorded)) is
                 { } unmet
             )
             {
@@ -234,12 +234,12 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         catch (StatementFailedException error)
         {
             var failed = steps[error.Index];
-            return error.IsConstraint && failed.Statement.Rule is { } rule
-                ? new(failed.Item, new AppendResult.Broken(rule), null)
+            return error.IsConstraint && failed.Statement.ConstraintName is { } rule
+                ? new(failed.Item, new AppendResult.ConstraintViolated(rule), null)
                 : new(failed.Item, null, error.InnerException);
         }
 
-        FailurePoint.Reach("after-commit", isRecorded);
+        FailurePoint.TriggerIfSelected("after-commit", isRecorded);
         return null;
     }
 
@@ -253,16 +253,16 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
             {
                 MayBeRepeated = true,
             },
-            { Item: var item, Expectation: Expectation.CurrentVersion } => new(item, new AppendResult.Stale(), null),
-            { Item: var item, Statement.Rule: var rule } => new(item, new AppendResult.Broken(rule!), null),
+            { Item: var item, Expectation: Expectation.CurrentVersion } => new(item, new AppendResult.VersionConflict(), null),
+            { Item: var item, Statement.ConstraintName: var rule } => new(item, new AppendResult.ConstraintViolated(rule!), null),
         };
 
     /// <summary>
     /// The result of the first time that an item's command was carried out; stale if this is the first time. In a transaction of its own, without the lock.
     /// </summary>
     public async ValueTask<AppendResult> FirstOrStale(ISession session, int item) =>
-        ((AppendItem)items[item]).Request.Command is { } command
+        ((AppendItem)items[item]).Request.CommandToRemember is { } command
         && await session.Query([JournalSql.FindCommand(command.Id)], JournalSql.ToCommand) is [var first]
-            ? new AppendResult.Repeated(first)
-            : new AppendResult.Stale();
+            ? new AppendResult.DuplicateCommand(first)
+            : new AppendResult.VersionConflict();
 }

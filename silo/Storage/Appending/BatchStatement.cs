@@ -20,5 +20,5 @@ internal sealed record BatchStatement(int? Item, Expectation Expectation, Statem
 {
     /// <summary>A row of the read model or of personal data that belongs to an event.</summary>
     public static BatchStatement Of(int work, Statement statement, long position) =>
-        new(work, statement.Rule is null ? Expectation.Nothing : Expectation.Rule, statement.At(position));
+        new(work, statement.ConstraintName is null ? Expectation.Nothing : Expectation.Rule, statement.At(position));
 }

@@ -165,7 +165,7 @@ internal sealed class CommitQueue : IAsyncDisposable
         using var span = diagnostics.BeginCommit(Spans(items));
         try
         {
-            FailurePoint.Reach(
+            FailurePoint.TriggerIfSelected(
                 "before-transaction",
                 items.Any(it => it is AppendItem { Request.IsWithoutEvents: false })
             );

@@ -15,7 +15,7 @@ internal static class Increments
         {
             var (sql, values, _) = next.Statement;
             var text = StatementText.Of(sql);
-            if (next.Statement.Increment is not { } place)
+            if (next.Statement.IncrementIndex is not { } place)
             {
                 counting = counting is not null && text.Concerns(counting.Inserted!.Table) ? null : counting;
                 result.Add(next);

@@ -33,7 +33,7 @@ internal sealed class MissedErasures(StorageOptions options, IDatabase database,
         const string Select = "SELECT number, kind, owner, id FROM erasure WHERE id IN";
         foreach (var page in file.All().Chunk(Page))
         {
-            var rows = await database.Read(Statements.In(Select, page.Select(it => it.Id)), Erasure.Of, cancellation);
+            var rows = await database.Read(Statements.WithInList(Select, page.Select(it => it.Id)), Erasure.Of, cancellation);
             var numbers = rows.ToDictionary(it => (it.Kind, it.Owner, it.Id), it => it.Number);
             if (page.Any(it => numbers.GetValueOrDefault((it.Kind, it.Owner, it.Id)) < it.Number))
             {
@@ -49,7 +49,7 @@ internal sealed class MissedErasures(StorageOptions options, IDatabase database,
         const string Select = "SELECT number, stream, step, reversed FROM removal WHERE stream IN";
         foreach (var page in file.Removals().Where(it => !it.IsReversed).Chunk(Page))
         {
-            var query = Statements.In(Select, page.Select(it => it.Stream));
+            var query = Statements.WithInList(Select, page.Select(it => it.Stream));
             var rows = await database.Read(query, LoggedRemoval.Of, cancellation);
             var numbers = rows.ToDictionary(it => (it.Stream, it.Step), it => it.Number);
             if (page.Any(it => numbers.GetValueOrDefault((it.Stream, it.Step)) < it.Number))

@@ -43,7 +43,7 @@ internal sealed class Restore(
             }
 
             var epoch = await Raise();
-            FailurePoint.Reach("restore-raised");
+            FailurePoint.TriggerIfSelected("restore-raised");
             await claim.Known.BeginAnew(epoch, cancellation);
             due.Done();
         }

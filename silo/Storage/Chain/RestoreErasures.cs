@@ -72,7 +72,7 @@ internal sealed partial class RestoreErasures(
         database.Write(async session =>
         {
             var rows = await session.Query(
-                [Statements.In("SELECT number, kind, owner, id FROM erasure WHERE id IN", page.Select(it => it.Id))],
+                [Statements.WithInList("SELECT number, kind, owner, id FROM erasure WHERE id IN", page.Select(it => it.Id))],
                 Erasure.Of
             );
             var known = rows.ToDictionary(it => it with { Number = 0 }, it => it.Number);
@@ -148,7 +148,7 @@ internal sealed partial class RestoreErasures(
                     INSERT INTO installation (name, value) SELECT @p0, '1' WHERE EXISTS (
                       SELECT 1 FROM journal j JOIN content c ON c.stream = j.stream
                       WHERE j.stream = @p1 AND c.hash = @p2 AND NOT c.redacted
-                      AND {EventTexts.HashIn("j")} = c.hash)
+                      AND {EventTexts.TextsHashSql("j")} = c.hash)
                     ON CONFLICT (name) DO NOTHING
                     """,
                     [ReadModelRebuild.Due, erasure.Owner, erasure.Id]

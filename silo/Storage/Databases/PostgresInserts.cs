@@ -53,7 +53,7 @@ internal sealed class PostgresInserts : IInserts
             Column(rows, row => row.Text.Title),
             Column(rows, row => row.Text.Summary),
             Column(rows, row => row.Text.Body),
-            Column(rows, row => row.Text.Terms)
+            Column(rows, row => row.Text.SearchIndexTerms)
         );
 
     public IEnumerable<BatchStatement> Events(IReadOnlyList<EventRow> rows) =>

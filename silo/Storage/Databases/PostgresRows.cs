@@ -67,7 +67,7 @@ internal sealed class PostgresRows
     private bool TryAdd(BatchStatement statement)
     {
         var values = statement.Statement.Values;
-        if (isClosed || statement.Statement.Sql != first.Sql || statement.Statement.Rule != first.Rule)
+        if (isClosed || statement.Statement.Sql != first.Sql || statement.Statement.ConstraintName != first.ConstraintName)
         {
             return false;
         }
@@ -126,7 +126,7 @@ internal sealed class PostgresRows
         rounds.Select(rows => new BatchStatement(
             rows.All(it => it.Item == rows[0].Item) ? rows[0].Item : null,
             rows[0].Expectation,
-            columns(first.Sql, row).Insert([.. rows.Select(it => it.Statement.Values)], first.Rule),
+            columns(first.Sql, row).Insert([.. rows.Select(it => it.Statement.Values)], first.ConstraintName),
             rows.Count
         ));
 }

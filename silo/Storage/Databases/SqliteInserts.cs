@@ -27,7 +27,7 @@ internal sealed class SqliteInserts : IInserts
             row.Item,
             Expectation.Nothing,
             Statement.Of(
-                $"INSERT INTO content (hash, stream, title, summary, body, terms, redacted) VALUES ({row.Text.Hash}, {row.Stream}, {row.Text.Title}, {row.Text.Summary}, {row.Text.Body}, {row.Text.Terms}, FALSE) ON CONFLICT (hash, stream) DO NOTHING"
+                $"INSERT INTO content (hash, stream, title, summary, body, terms, redacted) VALUES ({row.Text.Hash}, {row.Stream}, {row.Text.Title}, {row.Text.Summary}, {row.Text.Body}, {row.Text.SearchIndexTerms}, FALSE) ON CONFLICT (hash, stream) DO NOTHING"
             )
         ));
 

@@ -34,7 +34,7 @@ internal static class PictureEncryption
             }
 
             await session.Execute(StoredPictures.StoreFiles(new(id), files));
-            FailurePoint.Reach("picture-encrypted");
+            FailurePoint.TriggerIfSelected("picture-encrypted");
         }
     }
 

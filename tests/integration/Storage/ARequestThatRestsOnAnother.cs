@@ -8,13 +8,13 @@ public class ARequestThatRestsOnAnother
 {
     private static readonly DateTimeOffset at = Request("x", 0).At;
 
-    private static AppendRequest First => Request("update/u:1", 0, "a") with { Command = new("first", "") };
+    private static AppendRequest First => Request("update/u:1", 0, "a") with { CommandToRemember = new("first", "") };
 
     private static AppendRequest Second =>
         Request("update/u:1", 1, "b") with
         {
-            Command = new("second", ""),
-            Follows = new("first", at),
+            CommandToRemember = new("second", ""),
+            PrecedingAppend = new("first", at),
         };
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -45,11 +45,11 @@ public class ARequestThatRestsOnAnother
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
         await using var other = await Open(database);
-        await other.Append(Request("update/u:1", 0, "x") with { Command = new("other", "") });
+        await other.Append(Request("update/u:1", 0, "x") with { CommandToRemember = new("other", "") });
 
         var results = await Task.WhenAll(storage.Append(First), storage.Append(Second));
 
-        Assert.All(results, it => Assert.IsType<AppendResult.Stale>(it));
+        Assert.All(results, it => Assert.IsType<AppendResult.VersionConflict>(it));
         Assert.Equal(["x"], (await storage.Read("update/u:1")).Select(it => it.Type));
     }
 
@@ -63,8 +63,8 @@ public class ARequestThatRestsOnAnother
 
         var results = await Task.WhenAll(storage.Append(First), storage.Append(Second));
 
-        Assert.IsType<AppendResult.Repeated>(results[0]);
-        Assert.IsType<AppendResult.Stale>(results[1]);
+        Assert.IsType<AppendResult.DuplicateCommand>(results[0]);
+        Assert.IsType<AppendResult.VersionConflict>(results[1]);
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -75,10 +75,10 @@ public class ARequestThatRestsOnAnother
         var nothing = Second with { Events = [] };
 
         var results = await Task.WhenAll(storage.Append(First), storage.Append(nothing));
-        var stale = await storage.Append(nothing with { Command = new("third", ""), Follows = new("other", at) });
+        var stale = await storage.Append(nothing with { CommandToRemember = new("third", ""), PrecedingAppend = new("other", at) });
 
         Assert.All(results, it => Assert.Equal(new AppendResult.Appended(1), it));
-        Assert.IsType<AppendResult.Stale>(stale);
+        Assert.IsType<AppendResult.VersionConflict>(stale);
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -89,8 +89,8 @@ public class ARequestThatRestsOnAnother
         await storage.Append(First);
         await storage.Append(Second);
 
-        Assert.IsType<AppendResult.Stale>(
-            await storage.Append(Request("update/u:1", 1) with { Command = new("late", "") })
+        Assert.IsType<AppendResult.VersionConflict>(
+            await storage.Append(Request("update/u:1", 1) with { CommandToRemember = new("late", "") })
         );
         Assert.Null(await storage.Events.FindCommand("late", CancellationToken.None));
     }

@@ -48,7 +48,7 @@ public class CorrectingTheEarlierJointFeed
             default
         );
         Assert.IsType<AppendResult.Appended>(
-            await storage.Append(Request("feed/f:joint", AppendRequest.AnyVersion) with { Shared = [joined] })
+            await storage.Append(Request("feed/f:joint", AppendRequest.AnyVersion) with { SharedEvents = [joined] })
         );
         var others = JournalJson.Write(new[] { new CentreConsent(new("varres"), consent) });
         await storage.Run(

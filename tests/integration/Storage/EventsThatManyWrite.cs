@@ -34,7 +34,7 @@ public class EventsThatManyWrite
         await using var storage = await Open(database);
         await storage.Append(With(Request("update/u:1", 0, "a"), "first"));
 
-        Assert.IsType<AppendResult.Stale>(await storage.Append(With(Request("update/u:1", 0, "a"), "second")));
+        Assert.IsType<AppendResult.VersionConflict>(await storage.Append(With(Request("update/u:1", 0, "a"), "second")));
         Assert.IsType<AppendResult.Appended>(await storage.Append(With(Request("update/u:1", 1, "b"), "third")));
 
         Assert.Equal(["first", "third"], (await storage.Read(Feed)).Select(it => it.Type));
@@ -45,12 +45,12 @@ public class EventsThatManyWrite
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
-        var request = With(Request(Feed, AppendRequest.AnyVersion) with { Command = new("pin-1", "") }, "pinned");
+        var request = With(Request(Feed, AppendRequest.AnyVersion) with { CommandToRemember = new("pin-1", "") }, "pinned");
 
         Assert.IsType<AppendResult.Appended>(await storage.Append(request));
         Assert.Equal(
             new RecordedCommand("pin-1", Feed, "", 1, 1),
-            Assert.IsType<AppendResult.Repeated>(await storage.Append(request)).First
+            Assert.IsType<AppendResult.DuplicateCommand>(await storage.Append(request)).OriginalCommand
         );
         Assert.Single(await storage.Read(Feed));
     }
@@ -58,6 +58,6 @@ public class EventsThatManyWrite
     private static AppendRequest With(AppendRequest request, params string[] types) =>
         request with
         {
-            Shared = [.. types.Select(type => new SharedEvent(Feed, type, "{}", Caller.System, _ => []))],
+            SharedEvents = [.. types.Select(type => new SharedEvent(Feed, type, "{}", Caller.System, _ => []))],
         };
 }

@@ -66,7 +66,7 @@ public class HoldingTheLock
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var one = await Open(database);
         AppendRequest[] requests = [.. Enumerable.Range(1, LargestBatch + 1).Select(it => Published(it))];
-        requests[^2] = requests[^2] with { Personal = [new(change, [])] };
+        requests[^2] = requests[^2] with { ExtraStatements = [new(change, [])] };
 
         var results = await BehindALock(database, one, requests);
 
@@ -88,7 +88,7 @@ public class HoldingTheLock
         // Without a command and an expected version, only the basis keeps it from being written twice.
         var last = Request(Feed, AppendRequest.AnyVersion) with
         {
-            Shared = [new(Feed, "the last one", "{}", Caller.System, _ => [])],
+            SharedEvents = [new(Feed, "the last one", "{}", Caller.System, _ => [])],
         };
         var result = (
             await BehindALock(database, one, [.. Enumerable.Range(1, LargestBatch).Select(it => Published(it)), last])
@@ -156,6 +156,6 @@ public class HoldingTheLock
     private static AppendRequest Published(int update, long expected = 0) =>
         Request($"update/u:{update}", expected, "published") with
         {
-            Shared = [new(Feed, "joined", "{}", Caller.System, _ => [])],
+            SharedEvents = [new(Feed, "joined", "{}", Caller.System, _ => [])],
         };
 }

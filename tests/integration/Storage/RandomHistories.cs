@@ -46,7 +46,7 @@ public class RandomHistories(ITestOutputHelper output)
             var request = Request(stream, Math.Max(0, version + random.Next(-1, 2))) with
             {
                 Events = [.. events],
-                Command = random.Next(2) == 0 ? new($"c{random.Next(60)}", "print") : null,
+                CommandToRemember = random.Next(2) == 0 ? new($"c{random.Next(60)}", "print") : null,
             };
             answers.Add((request, await process.Append(request)));
         }
@@ -57,10 +57,10 @@ public class RandomHistories(ITestOutputHelper output)
     private static async Task Compare(OpenStorage storage, List<(AppendRequest Request, AppendResult Result)> answers)
     {
         var appended = answers.Where(answer => answer.Result is AppendResult.Appended).ToList();
-        var seats = appended.Sum(answer => answer.Request.Events.Count(it => !it.Rows.IsEmpty));
+        var seats = appended.Sum(answer => answer.Request.Events.Count(it => !it.ReadModelRows.IsEmpty));
         Assert.InRange(seats, 0, Capacity);
         Assert.Equal([seats], await storage.Numbers("SELECT taken AS number FROM seats"));
-        Assert.True(answers.All(answer => answer.Result is not AppendResult.Broken) || seats > Capacity - 4);
+        Assert.True(answers.All(answer => answer.Result is not AppendResult.ConstraintViolated) || seats > Capacity - 4);
         Assert.Equal(
             [appended.Sum(answer => answer.Request.Events.Length)],
             await storage.Numbers("SELECT position AS number FROM journal_head")
@@ -69,7 +69,7 @@ public class RandomHistories(ITestOutputHelper output)
         {
             var expected = appended
                 .Where(answer => answer.Request.Stream == stream)
-                .OrderBy(answer => answer.Request.Expected)
+                .OrderBy(answer => answer.Request.ExpectedVersion)
                 .SelectMany(answer => answer.Request.Events.Select(it => it.Type));
             var found = await storage.Read(stream);
             Assert.Equal(expected, found.Select(it => it.Type));
@@ -87,21 +87,21 @@ public class RandomHistories(ITestOutputHelper output)
     {
         foreach (
             var command in answers
-                .Where(answer => answer.Request.Command is not null)
-                .GroupBy(answer => answer.Request.Command!.Id)
+                .Where(answer => answer.Request.CommandToRemember is not null)
+                .GroupBy(answer => answer.Request.CommandToRemember!.Id)
         )
         {
             var carriedOut = command.Where(answer => answer.Result is AppendResult.Appended).ToList();
             Assert.InRange(carriedOut.Count, 0, 1);
-            Assert.All(command.Select(answer => answer.Result).OfType<AppendResult.Repeated>(), repeated =>
+            Assert.All(command.Select(answer => answer.Result).OfType<AppendResult.DuplicateCommand>(), repeated =>
             {
                 var (request, result) = Assert.Single(carriedOut);
                 Assert.Equal(
                     (request.Stream, ((AppendResult.Appended)result).Position),
-                    (repeated.First.Stream, repeated.First.Position)
+                    (repeated.OriginalCommand.Stream, repeated.OriginalCommand.Position)
                 );
                 Assert.True(
-                    request.Events.IsEmpty || repeated.First.Version == request.Expected + request.Events.Length
+                    request.Events.IsEmpty || repeated.OriginalCommand.Version == request.ExpectedVersion + request.Events.Length
                 );
             });
         }

@@ -69,11 +69,11 @@ public class Rebuilding
 
     private sealed class Letters : IReplay
     {
-        public string Name => "letter";
+        public string GrainTypeName => "letter";
 
         public ImmutableArray<string> Tables => ["letter", "tally"];
 
-        public IStreamReplay Start(string stream) => new OfStream(stream);
+        public IStreamReplay StartStream(string stream) => new OfStream(stream);
 
         public static IEnumerable<Statement> Rows(string id, long changes, string type, DateTimeOffset at) =>
             [
@@ -89,7 +89,7 @@ public class Rebuilding
         {
             private long changes;
 
-            public ImmutableArray<Statement> Next(RecordedEvent recorded) =>
+            public ImmutableArray<Statement> RowsForNextEvent(RecordedEvent recorded) =>
                 [.. Letters.Rows(stream, ++changes, recorded.Type, recorded.At)];
         }
     }

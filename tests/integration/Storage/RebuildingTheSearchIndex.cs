@@ -81,13 +81,13 @@ public class RebuildingTheSearchIndex
 
     private sealed class WordPerEvent : IReplay, IStreamReplay
     {
-        public string Name => "word";
+        public string GrainTypeName => "word";
 
         public ImmutableArray<string> Tables => [SearchDocument.Table];
 
-        public IStreamReplay Start(string stream) => this;
+        public IStreamReplay StartStream(string stream) => this;
 
-        public ImmutableArray<Statement> Next(RecordedEvent recorded) =>
+        public ImmutableArray<Statement> RowsForNextEvent(RecordedEvent recorded) =>
             [
                 Statement.Of(
                     $"""

@@ -49,9 +49,9 @@ public class TheJournal
         await using var storage = await Open(database);
         await storage.Append(Request("update/u:1", 0, "a", "b"));
 
-        Assert.IsType<AppendResult.Stale>(await storage.Append(Request("update/u:1", 0, "c")));
-        Assert.IsType<AppendResult.Stale>(await storage.Append(Request("update/u:1", 1, "c")));
-        Assert.IsType<AppendResult.Stale>(await storage.Append(Request("update/u:1", 1, "c", "d", "e")));
+        Assert.IsType<AppendResult.VersionConflict>(await storage.Append(Request("update/u:1", 0, "c")));
+        Assert.IsType<AppendResult.VersionConflict>(await storage.Append(Request("update/u:1", 1, "c")));
+        Assert.IsType<AppendResult.VersionConflict>(await storage.Append(Request("update/u:1", 1, "c", "d", "e")));
         Assert.Equal(2, (await storage.Read("update/u:1")).Length);
     }
 
@@ -62,8 +62,8 @@ public class TheJournal
         await using var storage = await Open(database);
         await storage.Append(Request("update/u:1", 0, "a"));
 
-        Assert.IsType<AppendResult.Stale>(await storage.Append(Request("update/u:1", 2, "c")));
-        Assert.IsType<AppendResult.Stale>(await storage.Append(Request("update/u:9", 1, "c")));
+        Assert.IsType<AppendResult.VersionConflict>(await storage.Append(Request("update/u:1", 2, "c")));
+        Assert.IsType<AppendResult.VersionConflict>(await storage.Append(Request("update/u:9", 1, "c")));
         Assert.Single(await storage.Read("update/u:1"));
         Assert.Empty(await storage.Read("update/u:9"));
     }
@@ -73,13 +73,13 @@ public class TheJournal
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
-        var request = Request("update/u:1", 0, "a", "b") with { Command = new("cmd-1", "print-1") };
+        var request = Request("update/u:1", 0, "a", "b") with { CommandToRemember = new("cmd-1", "print-1") };
         await storage.Append(request);
 
-        var again = await storage.Append(request with { Expected = 2 });
+        var again = await storage.Append(request with { ExpectedVersion = 2 });
 
         var first = new RecordedCommand("cmd-1", "update/u:1", "print-1", 2, 2);
-        Assert.Equal(new AppendResult.Repeated(first), again);
+        Assert.Equal(new AppendResult.DuplicateCommand(first), again);
         Assert.Equal(first, await storage.Events.FindCommand("cmd-1", CancellationToken.None));
         Assert.Equal(2, (await storage.Read("update/u:1")).Length);
     }
@@ -93,14 +93,14 @@ public class TheJournal
             Enumerable
                 .Range(0, 16)
                 .Select(it =>
-                    storage.Append(Request($"update/u:{it}", 0, "a") with { Command = new("cmd-1", $"print-{it}") })
+                    storage.Append(Request($"update/u:{it}", 0, "a") with { CommandToRemember = new("cmd-1", $"print-{it}") })
                 )
         );
 
         var appended = Assert.Single(appends.Index(), it => it.Item is AppendResult.Appended);
         RecordedCommand first = new("cmd-1", $"update/u:{appended.Index}", $"print-{appended.Index}", 1, 1);
-        Assert.All(appends.OfType<AppendResult.Repeated>(), it => Assert.Equal(first, it.First));
-        Assert.Equal(15, appends.OfType<AppendResult.Repeated>().Count());
+        Assert.All(appends.OfType<AppendResult.DuplicateCommand>(), it => Assert.Equal(first, it.OriginalCommand));
+        Assert.Equal(15, appends.OfType<AppendResult.DuplicateCommand>().Count());
     }
 
     /// <summary>As after a commit whose answer was lost: its rows cannot be written a second time either.</summary>
@@ -112,14 +112,14 @@ public class TheJournal
         var once = Statement.Of($"INSERT INTO installation (name, value) VALUES ({"once"}, {"1"})");
         var request = Request("update/u:1", 0, "a") with
         {
-            Command = new("c", "print"),
+            CommandToRemember = new("c", "print"),
             Events = [new("a", """{"a":1}""", [once])],
         };
         Assert.IsType<AppendResult.Appended>(await storage.Append(request));
 
-        Assert.Equal(1, Assert.IsType<AppendResult.Repeated>(await storage.Append(request)).First.Version);
-        Assert.IsType<AppendResult.Stale>(await storage.Append(request with { Command = new("d", "another") }));
-        Assert.IsType<AppendResult.Stale>(await storage.Append(request with { Command = null }));
+        Assert.Equal(1, Assert.IsType<AppendResult.DuplicateCommand>(await storage.Append(request)).OriginalCommand.Version);
+        Assert.IsType<AppendResult.VersionConflict>(await storage.Append(request with { CommandToRemember = new("d", "another") }));
+        Assert.IsType<AppendResult.VersionConflict>(await storage.Append(request with { CommandToRemember = null }));
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -127,10 +127,10 @@ public class TheJournal
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
-        var request = Request("update/u:1", 0, "a") with { Command = new("cmd-1", "print-1") };
+        var request = Request("update/u:1", 0, "a") with { CommandToRemember = new("cmd-1", "print-1") };
         await storage.Append(request);
 
-        Assert.IsType<AppendResult.Repeated>(await storage.Append(request));
+        Assert.IsType<AppendResult.DuplicateCommand>(await storage.Append(request));
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -141,14 +141,14 @@ public class TheJournal
         await storage.Append(Request("update/u:0", 0, "x"));
         await storage.Append(Request("update/u:1", 0, "a", "b"));
 
-        var result = await storage.Append(Request("update/u:1", 2) with { Command = new("cmd-2", "print-2") });
+        var result = await storage.Append(Request("update/u:1", 2) with { CommandToRemember = new("cmd-2", "print-2") });
 
         Assert.Equal(new AppendResult.Appended(3), result);
         Assert.Equal(
             new RecordedCommand("cmd-2", "update/u:1", "print-2", 2, 3),
             await storage.Events.FindCommand("cmd-2", CancellationToken.None)
         );
-        await storage.Append(Request("update/u:2", 0) with { Command = new("cmd-3", "print-3") });
+        await storage.Append(Request("update/u:2", 0) with { CommandToRemember = new("cmd-3", "print-3") });
         Assert.Equal(
             new RecordedCommand("cmd-3", "update/u:2", "print-3", 0, 0),
             await storage.Events.FindCommand("cmd-3", CancellationToken.None)
@@ -204,7 +204,7 @@ public class TheJournal
         );
 
         Assert.Equal(2, results.OfType<AppendResult.Appended>().Count());
-        Assert.Equal(8, results.Count(result => result == new AppendResult.Broken("activity.full")));
+        Assert.Equal(8, results.Count(result => result == new AppendResult.ConstraintViolated("activity.full")));
         Assert.Equal([2], await storage.Numbers("SELECT taken AS number FROM seats"));
         Assert.Equal([2], await storage.Numbers("SELECT COUNT(*) AS number FROM journal"));
     }
@@ -222,7 +222,7 @@ public class TheJournal
         await storage.Append(
             Request("update/u:1", 1, "redacted") with
             {
-                Personal =
+                ExtraStatements =
                 [
                     Statement.Of(
                         $"UPDATE content SET title = {""}, summary = {""}, body = {""}, redacted = {true} WHERE hash = {"aa"}"
@@ -242,10 +242,10 @@ public class TheJournal
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
-        await storage.Append(Request("update/u:1", 0, "a") with { Message = "1" });
-        await storage.Append(Request("update/u:1", 1, "b", "c") with { Message = "3" });
-        await storage.Append(Request("update/u:2", 0, "a") with { Message = "1" });
-        await storage.Append(Request("update/u:3", 0, "a") with { Message = "1" });
+        await storage.Append(Request("update/u:1", 0, "a") with { OutboxJson = "1" });
+        await storage.Append(Request("update/u:1", 1, "b", "c") with { OutboxJson = "3" });
+        await storage.Append(Request("update/u:2", 0, "a") with { OutboxJson = "1" });
+        await storage.Append(Request("update/u:3", 0, "a") with { OutboxJson = "1" });
 
         Assert.Equal(
             [new OutboxMessage(1, "1"), new OutboxMessage(3, "3")],

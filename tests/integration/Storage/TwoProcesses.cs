@@ -14,7 +14,7 @@ public class TwoProcesses
 
         for (var i = 0; i < 30; i++)
         {
-            var request = Request($"update/u:{i}", 0, "a") with { Command = new($"cmd-{i}", "print") };
+            var request = Request($"update/u:{i}", 0, "a") with { CommandToRemember = new($"cmd-{i}", "print") };
             var results = await Task.WhenAll(
                 one.Append(request),
                 two.Append(request),
@@ -23,7 +23,7 @@ public class TwoProcesses
             );
 
             Assert.Single(results.OfType<AppendResult.Appended>());
-            Assert.Equal(3, results.Count(result => result is AppendResult.Repeated { First: { Version: 1 } }));
+            Assert.Equal(3, results.Count(result => result is AppendResult.DuplicateCommand { OriginalCommand: { Version: 1 } }));
             Assert.Single(await one.Read($"update/u:{i}"));
         }
     }
@@ -43,7 +43,7 @@ public class TwoProcesses
             );
 
             Assert.Single(results.OfType<AppendResult.Appended>());
-            Assert.Single(results.OfType<AppendResult.Stale>());
+            Assert.Single(results.OfType<AppendResult.VersionConflict>());
         }
 
         Assert.Equal(30, (await two.Read("update/u:1")).Length);
@@ -76,7 +76,7 @@ public class TwoProcesses
         await two.Append(Request("update/u:1", 0, "another"));
 
         // The first process still remembers the hash of an event that is no more.
-        Assert.IsType<AppendResult.Stale>(await one.Append(Request("update/u:1", 1, "b")));
+        Assert.IsType<AppendResult.VersionConflict>(await one.Append(Request("update/u:1", 1, "b")));
         Assert.IsType<AppendResult.Appended>(await one.Append(Request("update/u:1", 1, "b")));
         Assert.Equal(["another", "b"], (await one.Read("update/u:1")).Select(it => it.Type));
     }

@@ -15,9 +15,9 @@ public class TellingWhatCameOfAnAppend
         AppendResult?[] results =
         [
             new AppendResult.Appended(1),
-            new AppendResult.Repeated(new("c", Stream, "", 1, 1)),
-            new AppendResult.Stale(),
-            new AppendResult.Broken("one"),
+            new AppendResult.DuplicateCommand(new("c", Stream, "", 1, 1)),
+            new AppendResult.VersionConflict(),
+            new AppendResult.ConstraintViolated("one"),
             null,
         ];
 
@@ -32,7 +32,7 @@ public class TellingWhatCameOfAnAppend
         using MeterListener listener = new();
         listener.InstrumentPublished = (published, self) =>
         {
-            if (signals.Has(published))
+            if (signals.OwnsInstrument(published))
             {
                 self.EnableMeasurementEvents(published);
             }
@@ -43,7 +43,7 @@ public class TellingWhatCameOfAnAppend
         listener.Start();
         foreach (var result in results)
         {
-            using var append = signals.Begin(OpenStorage.Request(Stream, 0, "a"));
+            using var append = signals.BeginAppend(OpenStorage.Request(Stream, 0, "a"));
             if (result is not null)
             {
                 append.Complete(result);

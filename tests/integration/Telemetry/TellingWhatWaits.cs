@@ -23,7 +23,7 @@ public class TellingWhatWaits
             await storage.Append(
                 Request($"update/u:{i}", 0, "a") with
                 {
-                    Message = "{}",
+                    OutboxJson = "{}",
                     At = TestClock.Now.AddSeconds(-Hour),
                 }
             );
@@ -44,7 +44,7 @@ public class TellingWhatWaits
         await storage.Append(
             Request("update/u:1", 0, "a") with
             {
-                Message = "{}",
+                OutboxJson = "{}",
                 At = TestClock.Now.AddSeconds(-Hour),
             }
         );
@@ -64,7 +64,7 @@ public class TellingWhatWaits
         using MeterListener listener = new();
         listener.InstrumentPublished = (published, self) =>
         {
-            if (signals.Has(published))
+            if (signals.OwnsInstrument(published))
             {
                 self.EnableMeasurementEvents(published);
             }

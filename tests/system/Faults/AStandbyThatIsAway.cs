@@ -15,7 +15,7 @@ public class AStandbyThatIsAway
 {
     private const string Waiting = "FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
 
-    private static readonly AppendRequest request = Request("update/u:1", 1, "b") with { Command = new("c", "print") };
+    private static readonly AppendRequest request = Request("update/u:1", 1, "b") with { CommandToRemember = new("c", "print") };
 
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task has_nothing_acknowledged_that_it_lacks(DatabaseKind kind)
@@ -31,7 +31,7 @@ public class AStandbyThatIsAway
         Assert.Null(await storage.Events.FindCommand("c", CancellationToken.None));
 
         await ComeBack(postgres);
-        Assert.Equal(2, Assert.IsType<AppendResult.Repeated>(await storage.Append(request)).First.Version);
+        Assert.Equal(2, Assert.IsType<AppendResult.DuplicateCommand>(await storage.Append(request)).OriginalCommand.Version);
         Assert.IsType<AppendResult.Appended>(await storage.Append(Request("update/u:1", 2, "c")));
         Assert.Equal(["a", "b", "c"], (await storage.Read("update/u:1")).Select(it => it.Type));
         Assert.Null(storage.Get<DatabaseClaim>().WhyLost);
@@ -60,7 +60,7 @@ public class AStandbyThatIsAway
         await Assert.ThrowsAsync<StorageException>(() => storage.Events.FindCommand("c", CancellationToken.None));
 
         await ComeBack(postgres);
-        Assert.IsType<AppendResult.Repeated>(await storage.Append(request));
+        Assert.IsType<AppendResult.DuplicateCommand>(await storage.Append(request));
         Assert.NotNull(await storage.Events.FindCommand("c", CancellationToken.None));
         Assert.Equal(["a", "b"], (await storage.Read("update/u:1")).Select(it => it.Type));
     }

@@ -45,7 +45,7 @@ internal sealed class Checker(World world)
     {
         Commits++;
         world.Log?.Invoke(
-            $"commit {request.Stream} v{request.Expected}+{events.Length} {string.Join(' ', events.Select(it => it.Type))} by {request.Command?.Id}"
+            $"commit {request.Stream} v{request.ExpectedVersion}+{events.Length} {string.Join(' ', events.Select(it => it.Type))} by {request.CommandToRemember?.Id}"
         );
         foreach (var change in events)
         {
@@ -55,7 +55,7 @@ internal sealed class Checker(World world)
             }
         }
 
-        if (request.Command is { } command && !_recorded.Add((request.Stream, Original(command.Id))))
+        if (request.CommandToRemember is { } command && !_recorded.Add((request.Stream, Original(command.Id))))
         {
             Fail($"{command.Id} was carried out twice on {request.Stream}");
         }
@@ -139,7 +139,7 @@ internal sealed class Checker(World world)
         }
 
         var before = states[^1];
-        var op = _ops[(Original(request.Command!.Id), request.Command.Fingerprint)];
+        var op = _ops[(Original(request.CommandToRemember!.Id), request.CommandToRemember.Fingerprint)];
         var decision = op.Decide(before, request.At);
         if (
             decision.Refusal is not null
@@ -147,7 +147,7 @@ internal sealed class Checker(World world)
         )
         {
             Fail(
-                $"{request.Command.Id} ({op.Name}) was recorded after v{states.Count - 1}, where it would have been decided otherwise"
+                $"{request.CommandToRemember.Id} ({op.Name}) was recorded after v{states.Count - 1}, where it would have been decided otherwise"
             );
         }
 
@@ -186,7 +186,7 @@ internal sealed class Checker(World world)
         for (var version = from; version < states.Count; version++)
         {
             var decision = op.Decide(states[(int)version], default);
-            if ((decision.Refusal ?? CommonRefusals.IfStale(command, version)) == refusal)
+            if ((decision.Refusal ?? CommonRefusals.CheckExpectedVersion(command, version)) == refusal)
             {
                 return;
             }

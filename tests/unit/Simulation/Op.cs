@@ -31,7 +31,7 @@ internal sealed record Op(string Name, Caller By, Func<Update, DateTimeOffset, D
                 update.Revise(
                     by,
                     new(null, said.Topics, said.Tags, null, invite),
-                    update.Said with
+                    update.Hashes with
                     {
                         Topics = said.Topics,
                         Tags = said.Tags,

@@ -110,13 +110,13 @@ internal sealed class UpdateActivation(
         Decision<UpdateEvent> Decide(Update before)
         {
             var decision = FeedChanges.With(id, before, op.Decide(before, clock.Now()));
-            first ??= decision.Shared;
+            first ??= decision.SharedEvents;
             return bug switch
             {
-                Bug.FeedsOfAnEarlierDecision when decision.Shared is not null => decision with { Shared = first },
-                Bug.ConsentIgnored when decision.Shared is not null => decision with
+                Bug.FeedsOfAnEarlierDecision when decision.SharedEvents is not null => decision with { SharedEvents = first },
+                Bug.ConsentIgnored when decision.SharedEvents is not null => decision with
                 {
-                    Shared = Believing(before, decision).Shared,
+                    SharedEvents = Believing(before, decision).SharedEvents,
                 },
                 _ => decision,
             };

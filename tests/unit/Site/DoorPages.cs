@@ -14,7 +14,7 @@ namespace NetworkBackend.Tests.Site;
 internal static class DoorPages
 {
     /// <summary>A centre with a telephone, whose checked hours are 9 to 15 on weekdays.</summary>
-    public static House HouseIn(string town, string id) =>
+    public static CentreWithHours HouseIn(string town, string id) =>
         new(
             new(id),
             Planned.Centre.Profile with

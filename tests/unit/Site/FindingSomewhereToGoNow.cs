@@ -23,7 +23,7 @@ public class FindingSomewhereToGoNow
         ("Elverum", "Hamar", "Bergen"),
     ];
 
-    private static readonly House host = HouseIn("Oslo", "vert");
+    private static readonly CentreWithHours host = HouseIn("Oslo", "vert");
 
     [Theory]
     [InlineData(true, "")]
@@ -125,7 +125,7 @@ public class FindingSomewhereToGoNow
     [Fact]
     public async Task a_row_has_the_street_only_where_a_town_has_several_centres()
     {
-        Street street = new([host, HouseIn("OSLO", "nabo"), HouseIn("Hamar", "alene")], Now);
+        OpenCentres street = new([host, HouseIn("OSLO", "nabo"), HouseIn("Hamar", "alene")], Now);
 
         var page = await List(street, "Oslo", Now);
 
@@ -165,7 +165,7 @@ public class FindingSomewhereToGoNow
             {
                 Hours = host.Hours! with { Week = new([new([DayOfWeek.Tuesday], new(9, 0), new(23, 0))], []) },
             };
-            House[] houses =
+            CentreWithHours[] houses =
             [
                 HouseIn(home, "en"),
                 HouseIn(home, "to"),
@@ -197,13 +197,13 @@ public class FindingSomewhereToGoNow
         }
     }
 
-    private static DoorsFromPlace From(Street street, string town)
+    private static DoorsFromPlace From(OpenCentres street, string town)
     {
         var sought = Whereabouts.Sought(town)!;
         return sought.With(street.From(sought.Place));
     }
 
-    private static Task<IElement> List(Street street, string town, DateTimeOffset now)
+    private static Task<IElement> List(OpenCentres street, string town, DateTimeOffset now)
     {
         var near = From(street, town);
         return Render<CentresPage>(new ShownCentres(town, near, near.Doors), now);

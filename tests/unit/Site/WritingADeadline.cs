@@ -30,7 +30,7 @@ public class WritingADeadline
     public void only_the_end_of_a_day_has_no_hour(string instant, string onPages, string inMail, string inLetter)
     {
         var deadline = DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture);
-        var mail = MailAt(deadline).Of([new(WaitingTypes.Hearing, "Ny lov", deadline)]);
+        var mail = MailAt(deadline).Compose([new(WaitingTypes.Hearing, "Ny lov", deadline)]);
         var letter = ResponseDocumentModel.Of(AResponse.Rich with { Day = new(Submitted: false, deadline) });
 
         Assert.Equal(onPages, NorwegianDates.Deadline(deadline, SiteWords.In("nb"), now: deadline));
@@ -44,7 +44,7 @@ public class WritingADeadline
         var now = TestClock.OrdinaryDay;
         WaitingTask task = new(WaitingTypes.RingFirst, "Tur", now.AddMinutes(-5));
 
-        var mail = MailAt(now).Of([task]);
+        var mail = MailAt(now).Compose([task]);
 
         Assert.Contains("Frist: Med en gang", mail.Text, StringComparison.Ordinal);
     }

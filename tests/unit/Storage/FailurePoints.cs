@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Storage;
 public class FailurePoints
 {
     [Theory, InlineData(null), InlineData("")]
-    public void are_off_unless_asked_for(string? text) => Assert.Null(FailurePoint.Plan.Parse(text));
+    public void are_off_unless_asked_for(string? text) => Assert.Null(FailurePoint.PlannedFailure.Parse(text));
 
     [
         Theory,
@@ -15,7 +15,7 @@ public class FailurePoints
         InlineData("before-commit:wait:50"),
         InlineData("before-commit:throw")
     ]
-    public void have_a_name(string text) => Assert.Equal("before-commit", FailurePoint.Plan.Parse(text)!.Name);
+    public void have_a_name(string text) => Assert.Equal("before-commit", FailurePoint.PlannedFailure.Parse(text)!.Name);
 
     [
         Theory,
@@ -24,13 +24,13 @@ public class FailurePoints
         InlineData("before-commit:wait"),
         InlineData("before-commit:kill:soon")
     ]
-    public void are_not_guessed(string text) => Assert.Throws<FormatException>(() => FailurePoint.Plan.Parse(text));
+    public void are_not_guessed(string text) => Assert.Throws<FormatException>(() => FailurePoint.PlannedFailure.Parse(text));
 
     [Fact]
     public void throw_what_a_broken_disk_would() =>
-        Assert.Throws<IOException>(() => FailurePoint.Plan.Parse("before-commit:throw")!.Visit());
+        Assert.Throws<IOException>(() => FailurePoint.PlannedFailure.Parse("before-commit:throw")!.TriggerIfDue());
 
     [Fact]
-    public void that_kill_spare_all_visits_but_one() => FailurePoint.Plan.Parse("before-commit:kill:2")!.Visit();
+    public void that_kill_spare_all_visits_but_one() => FailurePoint.PlannedFailure.Parse("before-commit:kill:2")!.TriggerIfDue();
 }
 #endif

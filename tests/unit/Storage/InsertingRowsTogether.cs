@@ -61,7 +61,7 @@ public class InsertingRowsTogether
         var noon = new DateTimeOffset(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
         IEnumerable<BatchStatement> Joined(string feed) =>
             new FeedDefinition()
-                .Rows(new(feed, new EntryJoined(new("upd-aaaaaaaa"), 2, 1, noon), Feed.Empty, Feed.Empty, 7, noon))
+                .ReadModelRows(new(feed, new EntryJoined(new("upd-aaaaaaaa"), 2, 1, noon), Feed.Empty, Feed.Empty, 7, noon))
                 .Select(row => Of(1, row));
 
         Assert.Equal([2, 2], Together([.. Joined("all"), .. Joined("centres/kbt")]).Select(it => it.Rows));

@@ -31,7 +31,7 @@ public class SummingIncrements
     {
         var statements =
             from recorded in events
-            from row in new FeedDefinition().Rows(
+            from row in new FeedDefinition().ReadModelRows(
                 new(recorded.Feed, recorded.Change, Feed.Empty, Feed.Empty, recorded.Version, joined.At)
             )
             select BatchStatement.Of(recorded.Version, row, position: 1);

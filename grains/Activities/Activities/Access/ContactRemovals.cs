@@ -50,7 +50,7 @@ internal static class ContactRemovals
             RemovalRows.AddTask(it, RestoreTaskTypes.Contacts, context.Stream, removal.Subject)
         );
         Decision<ActivityEvent> replaced = new PrivateLinkReplaced(seat.Id);
-        return replaced with { Personal = [statement with { Erases = true }, .. tasks] };
+        return replaced with { ExtraStatements = [statement with { IsErasure = true }, .. tasks] };
     }
 
     /// <summary>A link with a new salt begins to work when it is next given to somebody.</summary>

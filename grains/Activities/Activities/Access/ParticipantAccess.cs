@@ -41,16 +41,16 @@ internal readonly struct ParticipantAccess(Activity activity, Caller by)
     public OrganisationId? JoinedCentre => by.IsOperator || by.Organisation == activity.Owner ? null : by.Organisation;
 
     /// <summary>Whatever shows who comes needs a recent sign-in, because telephones get lost.</summary>
-    public Refusal? ForNames => activity.Hidden(by) ?? (by.IsOldSession ? ActivityRefusals.SignInAgain : null);
+    public Refusal? ForNames => activity.CheckVisible(by) ?? (by.IsOldSession ? ActivityRefusals.SignInAgain : null);
 
     public Refusal? ForList => ForNames ?? UnlessOrganiser(ActivityRefusals.ListOfOthers);
 
-    public Refusal? ForWaitlistHistory => activity.Hidden(by) ?? UnlessOrganiser(ActivityRefusals.ListOfOthers);
+    public Refusal? ForWaitlistHistory => activity.CheckVisible(by) ?? UnlessOrganiser(ActivityRefusals.ListOfOthers);
 
     /// <summary>For what organisers do without seeing a name, such as counting where people come from.</summary>
-    public Refusal? ForOthers => activity.Hidden(by) ?? UnlessOrganiser(ActivityRefusals.ForOthers);
+    public Refusal? ForOthers => activity.CheckVisible(by) ?? UnlessOrganiser(ActivityRefusals.ForOthers);
 
-    public Refusal? ForOwn => activity.Hidden(by) ?? (by.Person is null ? ActivityRefusals.NeedsAPerson : null);
+    public Refusal? ForOwn => activity.CheckVisible(by) ?? (by.Person is null ? ActivityRefusals.NeedsAPerson : null);
 
     /// <summary>For registering people by name. Partners that co-organise register their own.</summary>
     public Refusal? ForEntering => ForNames ?? (activity.IsCoOrganiser(by) ? null : ForOthers);

@@ -28,9 +28,9 @@ internal sealed class ActivityRecorder(
 
     public string Stream => journal.Stream;
 
-    public Versioned<Activity> Durable => journal.Durable;
+    public Versioned<Activity> Durable => journal.DurableState;
 
-    public Activity State => journal.Durable.State;
+    public Activity State => journal.DurableState.State;
 
     public DateTimeOffset Now => clock.Now();
 

@@ -65,7 +65,7 @@ internal sealed class Registrar(
 
         if (isForOther && !await grains.Person(person).IsKnown(cancellation))
         {
-            return activity.State.Hidden(by) ?? ActivityRefusals.NoSuchPerson;
+            return activity.State.CheckVisible(by) ?? ActivityRefusals.NoSuchPerson;
         }
 
         return await OneAtATime(person, async () =>
@@ -89,7 +89,7 @@ internal sealed class Registrar(
         var details = registration.Details;
         if (details is null || string.IsNullOrWhiteSpace(details.Name) || !DetailsEdits.IsReachable(details))
         {
-            return activity.State.Hidden(Caller.Public) ?? ActivityRefusals.NoContact;
+            return activity.State.CheckVisible(Caller.Public) ?? ActivityRefusals.NoContact;
         }
 
         var sent = registration with { Person = null, ShareOf = null, Details = DetailsEdits.WithoutEmpty(details) };
@@ -145,7 +145,7 @@ internal sealed class Registrar(
         var who = RegistrantOf(command.By, id, participant);
         var requested = registration with { Person = isForOther ? person : null };
         var code = registrants.Links.FirstCode(id, isForOther ? LinkKind.Seat : LinkKind.Own);
-        var registered = await OptimisticWrite.Retry(async () =>
+        var registered = await OptimisticWrite.RetryWhileOutdated(async () =>
         {
             var all = (await registrants.Of(activity.Id, person, cancellation)).Remove(id);
 
@@ -163,7 +163,7 @@ internal sealed class Registrar(
             );
 
             // Another activation may have registered the same person after the look-up.
-            return outcome.OutdatedIf(ActivityRefusals.ComingMeanwhile);
+            return outcome.OutdatedIfRefusedWith(ActivityRefusals.ComingMeanwhile);
         });
         return registered.Select(it => it.View(id, who.IsEntered ? who : null) with { PrivateCode = code });
     }

@@ -65,7 +65,7 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
             Changed
         );
         var mail = MailQueue.Add(pending.Id.Value, SignInMailer.Confirmation, pending.At);
-        return store.TryWrite([withdraw with { Erases = true }, insert, mail], pending.At, cancellation);
+        return store.TryWrite([withdraw with { IsErasure = true }, insert, mail], pending.At, cancellation);
     }
 
     /// <summary>Stores the links of one address, and queues the e-mail that was counted. False if another request came first.</summary>
@@ -109,7 +109,7 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
                     ? MailQueue.Add(mailbox.Id.Value, SignInMailer.Replacement, now)
                     : delete with
                     {
-                        Erases = true,
+                        IsErasure = true,
                     };
             await store.Write([step], now, cancellation);
         }

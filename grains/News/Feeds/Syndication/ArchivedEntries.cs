@@ -74,7 +74,7 @@ internal sealed class ArchivedEntries(
     )
     {
         var rows = await readModel.Query(
-            Statements.In(
+            Statements.WithInList(
                 """
                 SELECT f.update_id AS update_id, f.returned AS returned, f.gone AS gone, u.state AS state, j.at AS at, f.stands AS stands, f.place AS place,
                   u.version AS version, u.revision AS revision
@@ -94,7 +94,7 @@ internal sealed class ArchivedEntries(
     /// <summary>The update at the time of the change; null if none of its texts of that time is public.</summary>
     private async Task<SyndicatedEntry?> AsOf(EntryChange change, CurrentEntry current, CancellationToken cancellation)
     {
-        var stream = $"update/{GrainAccess.Key(concept.Prefix, change.Update.Value)}";
+        var stream = $"update/{GrainAccess.Key(concept.KeyPrefix, change.Update.Value)}";
         var state = await StateAt(stream, change.Source, cancellation);
         var latest = state.Revision == current.Revision ? state : await StateAt(stream, current.Version, cancellation);
         if (state.Revision < latest.OldestRevisionFor(Caller.Public))
@@ -104,12 +104,12 @@ internal sealed class ArchivedEntries(
 
         var texts = await store.ReadTexts(
             stream,
-            [.. state.Said.Texts.Select(it => it.Hash), .. new[] { state.Imported?.LinkHash }.OfType<string>()],
+            [.. state.Hashes.Texts.Select(it => it.Hash), .. new[] { state.Imported?.LinkHash }.OfType<string>()],
             cancellation
         );
         ImmutableArray<SyndicatedText> readable =
         [
-            .. from variant in state.Said.Texts
+            .. from variant in state.Hashes.Texts
             where texts.ContainsKey(variant.Hash)
             let text = texts[variant.Hash]
             select new SyndicatedText(variant.Language, text.Title, text.Summary, text.Body),
@@ -133,8 +133,8 @@ internal sealed class ArchivedEntries(
                     .Accepted.Prepend(state.Owner)
                     .Select(it => new SyndicatedParty(it, names.GetValueOrDefault(it, it.Value))),
             ],
-            Topics: state.Said.Topics,
-            Tags: state.Said.Tags,
+            Topics: state.Hashes.Topics,
+            Tags: state.Hashes.Tags,
             IsImported: state.Imported is not null,
             Via: state.Imported?.LinkHash is { } link ? texts.GetValueOrDefault(link)?.Body : null
         );
@@ -142,7 +142,7 @@ internal sealed class ArchivedEntries(
 
     private async Task<Update> StateAt(string stream, long version, CancellationToken cancellation)
     {
-        var state = concept.Empty;
+        var state = concept.InitialState;
         var known = 0L;
         while (known < version)
         {

@@ -67,7 +67,7 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
         }
 
         var found = await readModel.Query(
-            Statements.In(
+            Statements.WithInList(
                 "SELECT id, owner, merged_into, (SELECT m.id FROM member_row m WHERE m.id = owner) AS member FROM update_row WHERE id IN",
                 gone.Select(it => it.Update.Value)
             ),
@@ -110,7 +110,7 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
         }
 
         var names = await readModel.Query(
-            Statements.In(
+            Statements.WithInList(
                 "SELECT id, profile FROM (SELECT id, profile FROM centre_row UNION ALL SELECT id, profile FROM member_row) party WHERE id IN",
                 wanted
             ),

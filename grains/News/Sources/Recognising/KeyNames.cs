@@ -40,7 +40,7 @@ internal static class KeyNames
     /// <param name="page">The digest of a URL that it shares with other items.</param>
     public static ImmutableArray<string> Of(SourceId source, ImmutableArray<ItemKey> keys, string? page) =>
         [
-            .. keys.Select(it => it.Kind == KeyKind.Id ? $"{IdsOf(source)}{it.Value}" : $"{it.Kind.Word()}:{it.Value}"),
+            .. keys.Select(it => it.Kind == KeyKind.Id ? $"{IdsOf(source)}{it.Value}" : $"{it.Kind.LowerCaseName()}:{it.Value}"),
             .. page is null ? [] : new[] { Page + page },
         ];
 

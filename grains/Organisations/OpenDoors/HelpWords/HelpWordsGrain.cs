@@ -41,7 +41,7 @@ internal sealed class HelpWordsGrain(
             AppendExtras.None with
             {
                 Texts = [text],
-                Personal = [ErasedTexts.EraseOthers(Journal.Stream, [text.Hash])],
+                ExtraStatements = [ErasedTexts.EraseOthers(Journal.Stream, [text.Hash])],
             },
             cancellation
         );
@@ -50,8 +50,8 @@ internal sealed class HelpWordsGrain(
 
     public async Task<Outcome<HelpWordsView>> Get(CancellationToken cancellation)
     {
-        await Journal.Settled(cancellation);
-        if (Journal.Durable is not { State.Hash: { } hash } current)
+        await Journal.WaitUntilSettled(cancellation);
+        if (Journal.DurableState is not { State.Hash: { } hash } current)
         {
             return new HelpWordsView(0, DefaultHelpWords.All, null);
         }

@@ -112,7 +112,7 @@ public class FindingWhoRegistered
 
             // As the migration leaves the rows of an earlier release.
             await session.Execute([
-                Statements.In(
+                Statements.WithInList(
                     "UPDATE registrant SET name_digest = activity, email_digest = activity, phone_digest = activity WHERE registration IN",
                     [Id(2).Value, Id(4).Value]
                 ),

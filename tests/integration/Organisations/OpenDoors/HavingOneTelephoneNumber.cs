@@ -244,19 +244,19 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
         NewEvent written = new(
             EventJson<TEvent>.NameOf(change),
             EventJson<TEvent>.Write(change),
-            definition.Rows(new(centre, change, before, after, version + 1, now))
+            definition.ReadModelRows(new(centre, change, before, after, version + 1, now))
         );
         Assert.IsType<AppendResult.Appended>(
             await gateway
                 .Services.GetRequiredService<IEventStore>()
                 .Append(
                     new(
-                        $"{definition.Name}/o:{centre}",
+                        $"{definition.GrainTypeName}/o:{centre}",
                         version,
                         [written],
                         [],
                         [],
-                        definition.MessageFor(before, after),
+                        definition.OutboxMessageFor(before, after),
                         null,
                         Caller.System,
                         now

@@ -59,20 +59,20 @@ internal sealed class Database(Bug bug = Bug.None)
     /// <summary>One transaction: all or nothing.</summary>
     public AppendResult Apply(AppendRequest request)
     {
-        if (request.Command is { } command && Find(command.Id) is { } first && bug != Bug.CommandsNotUnique)
+        if (request.CommandToRemember is { } command && Find(command.Id) is { } first && bug != Bug.CommandsNotUnique)
         {
-            return new AppendResult.Repeated(first);
+            return new AppendResult.DuplicateCommand(first);
         }
 
         var isChecked = bug != Bug.VersionsNotUnique && (bug != Bug.AlreadySoNotChecked || !request.Events.IsEmpty);
         if (isChecked && !IsCurrent(request))
         {
-            return new AppendResult.Stale();
+            return new AppendResult.VersionConflict();
         }
 
-        if (request.Shared.Any(it => !Fits(it.Stream, EventJson<FeedEvent>.Read(it.Type, it.Payload))))
+        if (request.SharedEvents.Any(it => !Fits(it.Stream, EventJson<FeedEvent>.Read(it.Type, it.Payload))))
         {
-            return new AppendResult.Broken(FeedDefinition.OlderNews);
+            return new AppendResult.ConstraintViolated(FeedDefinition.OlderNews);
         }
 
         return new AppendResult.Appended(Write(request));
@@ -88,22 +88,22 @@ internal sealed class Database(Bug bug = Bug.None)
     }
 
     public void Remember(AppendRequest request, long position) =>
-        _commands[request.Command!.Id] = new(
-            request.Command.Id,
+        _commands[request.CommandToRemember!.Id] = new(
+            request.CommandToRemember.Id,
             request.Stream,
-            request.Command.Fingerprint,
+            request.CommandToRemember.Fingerprint,
             VersionOf(request.Stream),
             position
         );
 
     private bool IsCurrent(AppendRequest request) =>
-        (VersionOf(request.Stream) == request.Expected || request.Expected == AppendRequest.AnyVersion)
+        (VersionOf(request.Stream) == request.ExpectedVersion || request.ExpectedVersion == AppendRequest.AnyVersion)
         && (
             bug == Bug.PipelineNotChecked
-            || request.Follows is not { } follows
+            || request.PrecedingAppend is not { } follows
             || (
                 Events(request.Stream)[^1] is var head
-                && head.Command == follows.Command
+                && head.Command == follows.CommandId
                 && (bug == Bug.PipelineCheckedByCommand || head.Event.At == follows.At)
             )
         );
@@ -143,7 +143,7 @@ internal sealed class Database(Bug bug = Bug.None)
                     request.At
                 )
             );
-            stream.Add(new(written[^1], request.Command?.Id));
+            stream.Add(new(written[^1], request.CommandToRemember?.Id));
         }
 
         foreach (var text in request.Texts)
@@ -151,19 +151,19 @@ internal sealed class Database(Bug bug = Bug.None)
             _texts.TryAdd((request.Stream, text.Hash), text);
         }
 
-        if (request.Message is not null)
+        if (request.OutboxJson is not null)
         {
-            _untold[(request.Stream, stream.Count)] = request.Message;
+            _untold[(request.Stream, stream.Count)] = request.OutboxJson;
         }
 
         var position = stream.Count == 0 ? 0 : stream[^1].Event.Position;
-        if (request.Command is not null && bug != Bug.CommandInASecondTransaction)
+        if (request.CommandToRemember is not null && bug != Bug.CommandInASecondTransaction)
         {
             Remember(request, position);
         }
 
         Committed?.Invoke(request, written.ToImmutable());
-        foreach (var change in request.Shared)
+        foreach (var change in request.SharedEvents)
         {
             WriteShared(request, change);
         }
@@ -179,7 +179,7 @@ internal sealed class Database(Bug bug = Bug.None)
             _streams[change.Stream] = stream = [];
         }
 
-        var version = bug == Bug.FeedVersionsInMemory ? request.Expected : stream.Count + 1;
+        var version = bug == Bug.FeedVersionsInMemory ? request.ExpectedVersion : stream.Count + 1;
         RecordedEvent recorded = new(
             ++_position,
             version,
@@ -190,9 +190,9 @@ internal sealed class Database(Bug bug = Bug.None)
             "operator",
             request.At
         );
-        stream.Add(new(recorded, request.Command?.Id));
+        stream.Add(new(recorded, request.CommandToRemember?.Id));
         WriteRow(change.Stream, EventJson<FeedEvent>.Read(change.Type, change.Payload), version, request.At);
-        Committed?.Invoke(request with { Stream = change.Stream, Command = null, Shared = [] }, [recorded]);
+        Committed?.Invoke(request with { Stream = change.Stream, CommandToRemember = null, SharedEvents = [] }, [recorded]);
     }
 
     private void WriteRow(string stream, FeedEvent change, long version, DateTimeOffset at)

@@ -81,7 +81,7 @@ public class CuttingThePowerOfCarelessSqlite
         {
             var command = new NewCommand(string.Create(CultureInfo.InvariantCulture, $"{stream}-{version}"), "");
             var appended = Assert.IsType<AppendResult.Appended>(
-                await storage.Append(Request(stream, version, "a") with { Command = command })
+                await storage.Append(Request(stream, version, "a") with { CommandToRemember = command })
             );
             acknowledged.Enqueue(new(stream, appended.Position, []));
         }

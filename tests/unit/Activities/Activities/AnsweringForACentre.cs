@@ -65,7 +65,7 @@ public class AnsweringForACentre
     {
         var declined = Proposed.After(it => it.Leave(Editor(Kbt), Kbt));
         Assert.Equal(ConsentState.Declined, declined.Others[0].Consent);
-        Assert.Equal("activity.not_found", declined.Hidden(Editor(Kbt))?.Code);
+        Assert.Equal("activity.not_found", declined.CheckVisible(Editor(Kbt))?.Code);
         Assert.Equal("so", Word(declined.Leave(Editor(Kbt), Kbt)));
         Assert.Equal("so", Word(declined.Leave(Caller.System, Kbt)));
     }

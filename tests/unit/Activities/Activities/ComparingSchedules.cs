@@ -12,7 +12,7 @@ namespace NetworkBackend.Tests.Activities;
 public class ComparingSchedules
 {
     private static readonly WatchedFacts house = new(Kbt, Times: null, "Hamar", "Innlandet", "Storgata 12, 2317 Hamar");
-    private static readonly Surroundings surroundings = Surroundings.None with
+    private static readonly VenueLookup surroundings = VenueLookup.None with
     {
         House = it => it == Kbt ? house.AsHouse() : null,
     };

@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Activities;
 /// <summary>KBT organises the conference, Varres is invited, and Bikuben is neither. Each has a street of its name.</summary>
 public class NamingPartnersAndHosts
 {
-    private static readonly Surroundings houses = Surroundings.None with
+    private static readonly VenueLookup houses = VenueLookup.None with
     {
         House = it => new WatchedFacts(it, Times: null, "Hamar", "Innlandet", $"{it}gata 1, 2317 Hamar").AsHouse(),
     };

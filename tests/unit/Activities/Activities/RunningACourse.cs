@@ -157,7 +157,7 @@ public class RunningACourse
     public void is_held_only_once_its_last_day_has_begun(int today, bool isHeld)
     {
         var now = Starts.AddDays(today);
-        CommandChecks checks = new(Editor(Sagatun), Closed: [], OpenNetworks: [], Surroundings.None);
+        CommandChecks checks = new(Editor(Sagatun), Closed: [], OpenNetworks: [], VenueLookup.None);
 
         var decision = checks.Apply(
             course,
@@ -168,7 +168,7 @@ public class RunningACourse
         var after = course.After(decision);
         Assert.Equal(isHeld, after.State == ActivityState.Held);
         Assert.Equal(isHeld, after.AsksParticipants);
-        Assert.Equal(isHeld, decision.Personal is { IsEmpty: false });
+        Assert.Equal(isHeld, decision.ExtraStatements is { IsEmpty: false });
         Assert.Equal(9, after.Counted!.Physical);
         Assert.Equal("so", Word(after.Hold(checks.By, null, now, new(9, null))));
     }
@@ -356,5 +356,5 @@ public class RunningACourse
         activity.Days.Select(it => it.DayNumber - first.DayNumber);
 
     private static PlacedActivity Placed(Activity activity) =>
-        Surroundings.None.Placed(ActivityViews.Of(new("act-aaaaaaaa"), activity, null, Reader(Sagatun)));
+        VenueLookup.None.Placed(ActivityViews.Of(new("act-aaaaaaaa"), activity, null, Reader(Sagatun)));
 }

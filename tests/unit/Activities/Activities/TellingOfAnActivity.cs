@@ -98,7 +98,7 @@ public class TellingOfAnActivity
         var row = rows.Single(it => it.Step == step);
         var after = row.Before.After(row.Decide(row.Before));
         Assert.Equal(row.Tells, Word(AnnounceActivity.Between(row.Before, after)));
-        Assert.Equal(row.Tells == Nothing, new ActivityDefinition().MessageFor(row.Before, after) is null);
+        Assert.Equal(row.Tells == Nothing, new ActivityDefinition().OutboxMessageFor(row.Before, after) is null);
     }
 
     /// <summary>Who keeps a copy of what everybody sees, counts of people aside, is told when it is another.</summary>
@@ -111,7 +111,7 @@ public class TellingOfAnActivity
         {
             var after = before.With(change);
             told |= new ActivityDefinition()
-                .Rows(new("act-aaaaaaaaaaaa", change, before, after, 2, Noon))
+                .ReadModelRows(new("act-aaaaaaaaaaaa", change, before, after, 2, Noon))
                 .Any(it => it.Sql.Contains("INTO change", StringComparison.Ordinal));
             before = after;
         }

@@ -112,7 +112,7 @@ public partial class TellingTheOrganisers
         {
             var after = activity.With(change);
             var inserted = new ActivityDefinition()
-                .Rows(new("act-aaaaaaaa", change, activity, after, version++, Noon))
+                .ReadModelRows(new("act-aaaaaaaa", change, activity, after, version++, Noon))
                 .Where(row => row.Sql.Contains("INTO activity_notice ", StringComparison.Ordinal));
             told.AddRange(inserted.Select(row => ((string)row.Values[2]!, (string)row.Values[0]!)));
             activity = after;

@@ -11,17 +11,17 @@ public class WhoSeesAnActivity
     public void before_it_is_confirmed_are_those_who_arrange_it_or_are_asked_to()
     {
         Assert.All([Reader(Sagatun), Reader(Kbt), Editor(Varres), Caller.System], it =>
-            Assert.Null(Proposed.Hidden(it))
+            Assert.Null(Proposed.CheckVisible(it))
         );
         Assert.All([Caller.Public, Reader(Bikuben), Editor(Bikuben), Person(1)], it =>
-            Assert.Equal("activity.not_found", Proposed.Hidden(it)!.Code)
+            Assert.Equal("activity.not_found", Proposed.CheckVisible(it)!.Code)
         );
     }
 
     [Fact]
     public void afterwards_is_everybody_whatever_becomes_of_it() =>
         Assert.All([Confirmed, Opened, Opened.Held(), Opened.Halted(), Opened.Halted(ActivityShape.Cancelled)], it =>
-            Assert.Null(it.Hidden(Caller.Public))
+            Assert.Null(it.CheckVisible(Caller.Public))
         );
 
     [Fact]
@@ -29,8 +29,8 @@ public class WhoSeesAnActivity
     {
         var cancelled = Proposed.Halted(ActivityShape.Cancelled);
         Assert.Equal(ActivityState.Cancelled, cancelled.State);
-        Assert.Equal("activity.not_found", cancelled.Hidden(Caller.Public)!.Code);
-        Assert.Null(cancelled.Hidden(Reader(Kbt)));
+        Assert.Equal("activity.not_found", cancelled.CheckVisible(Caller.Public)!.Code);
+        Assert.Null(cancelled.CheckVisible(Reader(Kbt)));
     }
 
     /// <summary>Whatever outsiders try with what they may not see, they hear that there is nothing.</summary>

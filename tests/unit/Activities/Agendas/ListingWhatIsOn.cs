@@ -126,7 +126,7 @@ public class ListingWhatIsOn
     [InlineData("Prøvegata 3")]
     public void finds_an_offering_in_the_place_of_that_name_where_its_centre_is(string? address)
     {
-        House north = new(
+        CentreWithHours north = new(
             Centre.Id,
             Centre.Profile with
             {

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Agendas;
 
 public class MeetingInAClosedCentre
 {
-    private static readonly House closed = Centre.With(new(Monday, Monday.AddDays(6), [], Reason: "Oppussing"));
+    private static readonly CentreWithHours closed = Centre.With(new(Monday, Monday.AddDays(6), [], Reason: "Oppussing"));
 
     [Theory]
     [InlineData("Hamar", null, OccurrenceState.Cancelled)]
@@ -176,6 +176,6 @@ public class MeetingInAClosedCentre
         );
     }
 
-    private static Occurrence OnTuesday(House house, OfferingView offering) =>
+    private static Occurrence OnTuesday(CentreWithHours house, OfferingView offering) =>
         Assert.Single(Listed(new(Tuesday, Tuesday), house, [offering]));
 }

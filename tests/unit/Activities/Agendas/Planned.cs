@@ -21,7 +21,7 @@ internal static class Planned
 
     public static DateTimeOffset Now { get; } = At(Monday, 8);
 
-    public static House Centre { get; } =
+    public static CentreWithHours Centre { get; } =
         new(
             new("sagatun"),
             new(
@@ -109,7 +109,7 @@ internal static class Planned
 
     public static DateTimeOffset At(DateOnly day, int hour) => Oslo.InstantAt(day.ToDateTime(new(hour, 0)));
 
-    public static House With(this House house, WeeklyException days) =>
+    public static CentreWithHours With(this CentreWithHours house, WeeklyException days) =>
         house with
         {
             Hours = house.Hours! with { Week = house.Hours.Week.With(days) },
@@ -123,7 +123,7 @@ internal static class Planned
 
     public static ImmutableArray<Occurrence> Listed(
         AgendaSelection selection,
-        House house,
+        CentreWithHours house,
         OfferingView[] offerings,
         params ActivityView[] activities
     ) => new SelectedAgenda(new([house], offerings, activities), selection, Now).Page(null, 1000).Items;

@@ -11,8 +11,8 @@ namespace NetworkBackend.Tests.Agendas;
 /// </summary>
 public class WalkingIntoAClosedHouse
 {
-    private static readonly House house = Centre with { Hours = Centre.Hours! with { Checked = Monday } };
-    private static readonly House other = house with { Id = new("annet") };
+    private static readonly CentreWithHours house = Centre with { Hours = Centre.Hours! with { Checked = Monday } };
+    private static readonly CentreWithHours other = house with { Id = new("annet") };
 
     private static readonly OfferingView cafe = Cafe.With(times =>
         times with

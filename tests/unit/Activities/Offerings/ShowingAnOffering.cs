@@ -75,7 +75,7 @@ public class ShowingAnOffering
     {
         var before = isForMembers ? draftForMembers : draft;
         OfferingMoved published = new(OfferingState.Published, now);
-        return [.. new OfferingDefinition().Rows(new(Id, published, before, before.With(published), Version: 2, now))];
+        return [.. new OfferingDefinition().ReadModelRows(new(Id, published, before, before.With(published), Version: 2, now))];
     }
 
     private static bool Inserts(Statement row, string table) =>

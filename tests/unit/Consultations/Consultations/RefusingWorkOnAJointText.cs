@@ -100,7 +100,7 @@ public class RefusingWorkOnAJointText
         Refuses(NoSection, text.Write(Work(lead), 1, Section(9, "Ja.")));
         Refuses(NotTheNextSection(201), full.Write(Work(lead), 0, Section(202, "Ja.")));
         Refuses(TooManySections, full.Write(Work(lead), 0, Section(201, "Ja.")));
-        Refuses(CommonRefusals.Exists(1), text.Write(Work(lead), 0, text.Sections[0]));
+        Refuses(CommonRefusals.AlreadyExists(1), text.Write(Work(lead), 0, text.Sections[0]));
     }
 
     [Fact]

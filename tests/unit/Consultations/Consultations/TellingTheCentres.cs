@@ -244,7 +244,7 @@ public partial class TellingTheCentres
         {
             var after = consultation.With(change);
             var inserted = new ConsultationDefinition()
-                .Rows(new("con-aaaaaaaaaaaa", change, consultation, after, version++, Noon))
+                .ReadModelRows(new("con-aaaaaaaaaaaa", change, consultation, after, version++, Noon))
                 .Where(row => row.Sql.Contains("INTO notice ", StringComparison.Ordinal));
             told.AddRange(
                 inserted.Select(row => ((string)row.Values[2]!, (string)row.Values[0]!, (string?)row.Values[5]))

@@ -221,5 +221,5 @@ public class WritingMail
     }
 
     private static MailedSchedule On(ActivityView of, DateTimeOffset now) =>
-        new([.. ActivityOccurrences.Of(Surroundings.None.Placed(of), now)], now);
+        new([.. ActivityOccurrences.Of(VenueLookup.None.Placed(of), now)], now);
 }

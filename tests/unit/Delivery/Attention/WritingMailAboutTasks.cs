@@ -78,7 +78,7 @@ public class WritingMailAboutTasks
     {
         MailText writer = new(leader, it => it.Value, _ => [new("varden"), new("brua")], "", TestClock.OrdinaryDay);
 
-        var (subject, text) = writer.Of([new(WaitingTypes.Answered, Title)]);
+        var (subject, text) = writer.Compose([new(WaitingTypes.Answered, Title)]);
 
         Assert.EndsWith("fra varden med flere", subject, StringComparison.Ordinal);
         Assert.Contains("Fra varden, brua", text, StringComparison.Ordinal);
@@ -111,5 +111,5 @@ public class WritingMailAboutTasks
             it => it.AskedBy is { } sender ? [sender] : [],
             "https://network.example",
             TestClock.OrdinaryDay
-        ).Of(tasks);
+        ).Compose(tasks);
 }

@@ -74,7 +74,7 @@ public class DecidingOnAFile
     public void lists_its_removal_as_a_public_change_only_if_it_was_public(bool wasPublic, int changes)
     {
         FileRemoved removed = new(wasPublic);
-        var rows = new FileDefinition().Rows(
+        var rows = new FileDefinition().ReadModelRows(
             new(id.Value, removed, stored, stored.With(removed), Version: 2, DateTimeOffset.UnixEpoch)
         );
         Assert.Equal(changes, rows.Count(it => it.Sql.StartsWith("INSERT INTO change ", StringComparison.Ordinal)));

@@ -41,8 +41,8 @@ public class ShowingAFile
     private static PictureAudience AudienceOfFile(UpdateState state, Audience audience)
     {
         ImmutableArray<FileId> files = [report];
-        var said = Update.None.Said with { Audience = audience, Files = files };
-        var after = Update.None with { State = state, HadFiles = true, Said = said };
+        var said = Update.None.Hashes with { Audience = audience, Files = files };
+        var after = Update.None with { State = state, HadFiles = true, Hashes = said };
         var rows = UpdateMedia.FileRows(
             new AppliedEvent<Update, UpdateEvent>("upd-1", new UpdatePublished(now), Update.None, after, 1, now)
         );

@@ -77,7 +77,7 @@ public class ChangingWithAnUpdate
     [Fact]
     public void changes_the_members_feed_that_shows_a_name_which_is_taken_away()
     {
-        var accepted = Accepted with { Said = Accepted.Said with { Audience = Audience.Members } };
+        var accepted = Accepted with { Hashes = Accepted.Hashes with { Audience = Audience.Members } };
         Assert.Equal(
             ["Changed networks/knutepunkt/members"],
             Of(accepted, accepted.After(accepted.Answer(Editor(Varres), Varres, ConsentAnswer.Withdraw)))
@@ -132,7 +132,7 @@ public class ChangingWithAnUpdate
     public void is_recorded_with_the_decision_that_it_follows_from()
     {
         var decision = FeedChanges.With(id, Inviting, Inviting.Publish(Editor(Kbt), NothingMissing, Noon));
-        var shared = decision.Shared!(Version, Noon);
+        var shared = decision.SharedEvents!(Version, Noon);
         Assert.Equal(
             ["feed/f:all", "feed/f:centres/kbt", "feed/f:networks/knutepunkt", "feed/f:topics/hope"],
             shared.Select(it => it.Stream)
@@ -145,7 +145,7 @@ public class ChangingWithAnUpdate
     [Fact]
     public void is_nothing_where_the_decision_is_a_refusal_or_changes_nothing()
     {
-        Assert.Null(FeedChanges.With(id, Published, Published.Publish(Editor(Kbt), NothingMissing, Noon)).Shared);
-        Assert.Null(FeedChanges.With(id, Inviting, Inviting.Publish(Editor(Varres), NothingMissing, Noon)).Shared);
+        Assert.Null(FeedChanges.With(id, Published, Published.Publish(Editor(Kbt), NothingMissing, Noon)).SharedEvents);
+        Assert.Null(FeedChanges.With(id, Inviting, Inviting.Publish(Editor(Varres), NothingMissing, Noon)).SharedEvents);
     }
 }

@@ -188,23 +188,23 @@ public class PinningAnEntry
         FeedDefinition concept = new();
         Assert.Equal(
             [kbt],
-            concept.Concerned(new(centre.Value, new EntryPinned(update, noon), Feed.Empty, Feed.Empty, 7, noon))
+            concept.AffectedOrganisations(new(centre.Value, new EntryPinned(update, noon), Feed.Empty, Feed.Empty, 7, noon))
         );
         Assert.Equal(
             [kbt],
-            concept.Concerned(new(centre.Value, new EntryUnpinned(update), Feed.Empty, Feed.Empty, 7, noon))
+            concept.AffectedOrganisations(new(centre.Value, new EntryUnpinned(update), Feed.Empty, Feed.Empty, 7, noon))
         );
-        Assert.Empty(concept.Concerned(new(centre.Value, new EntryLeft(update, 2), Feed.Empty, Feed.Empty, 7, noon)));
+        Assert.Empty(concept.AffectedOrganisations(new(centre.Value, new EntryLeft(update, 2), Feed.Empty, Feed.Empty, 7, noon)));
         Assert.Empty(
-            concept.Concerned(new(network.Value, new EntryPinned(update, noon), Feed.Empty, Feed.Empty, 7, noon))
+            concept.AffectedOrganisations(new(network.Value, new EntryPinned(update, noon), Feed.Empty, Feed.Empty, 7, noon))
         );
     }
 
     [Fact]
     public void is_guarded_by_the_row_of_the_entry() =>
         Assert.All(new FeedEvent[] { new EntryPinned(update, noon), new EntryUnpinned(update) }, change =>
-            Assert.Single(new FeedDefinition().Rows(new("all", change, Feed.Empty, Feed.Empty, 7, noon)), row =>
-                row.Rule == FeedDefinition.NoSuchEntry
+            Assert.Single(new FeedDefinition().ReadModelRows(new("all", change, Feed.Empty, Feed.Empty, 7, noon)), row =>
+                row.ConstraintName == FeedDefinition.NoSuchEntry
             )
         );
 }

@@ -20,8 +20,8 @@ public class RowsOfAFeed
             new EntryLeft(update, 3),
         ];
         Assert.All(history, change =>
-            Assert.Single(new FeedDefinition().Rows(new("all", change, Feed.Empty, Feed.Empty, 7, noon)), row =>
-                row.Rule == FeedDefinition.OlderNews
+            Assert.Single(new FeedDefinition().ReadModelRows(new("all", change, Feed.Empty, Feed.Empty, 7, noon)), row =>
+                row.ConstraintName == FeedDefinition.OlderNews
             )
         );
     }

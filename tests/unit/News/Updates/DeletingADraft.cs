@@ -73,7 +73,7 @@ public class DeletingADraft
         Assert.Equal((UpdateState.Withdrawn, Noon.AddDays(30)), (withdrawn.State, withdrawn.Due));
 
         var erased = withdrawn.After(
-            withdrawn.Redact(Editor(Kbt), new(1, [], "r"), withdrawn.Said.Texts, "hash", Noon.AddDays(30))
+            withdrawn.Redact(Editor(Kbt), new(1, [], "r"), withdrawn.Hashes.Texts, "hash", Noon.AddDays(30))
         );
         Assert.Null(erased.Due);
     }

@@ -20,7 +20,7 @@ public class DraftingAnUpdate
     public void starts_at_revision_one() => Assert.Equal(1, Draft.Revision);
 
     [Fact]
-    public void says_what_was_written() => Assert.Equal(SaidIn(Content), Draft.Said);
+    public void says_what_was_written() => Assert.Equal(SaidIn(Content), Draft.Hashes);
 
     [Fact]
     public void keeps_no_text_but_its_hash() =>

@@ -80,7 +80,7 @@ internal static class Example
         return update.Revise(
             by,
             change,
-            UpdateTexts.Changed(update.Said, change),
+            UpdateTexts.Changed(update.Hashes, change),
             content,
             NothingMissing,
             now ?? Noon

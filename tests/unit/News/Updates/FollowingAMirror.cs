@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Updates;
 public class FollowingAMirror
 {
     private static readonly Update mirrored = Published.With(new ExternalIdAssigned("hash"));
-    private static readonly ContentHashes labelled = mirrored.Said with { Tags = ["rus"], Networks = [new("nord")] };
+    private static readonly ContentHashes labelled = mirrored.Hashes with { Tags = ["rus"], Networks = [new("nord")] };
     private static readonly UpdateChange bare = new(Content.Texts, Topics: [], Tags: [], Networks: [], Invite: null);
 
     [Fact]

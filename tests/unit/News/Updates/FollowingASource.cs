@@ -35,7 +35,7 @@ public class FollowingASource
     {
         var labelled = published with
         {
-            Said = published.Said with { Networks = [own, added], Topics = ["hope", "x"] },
+            Hashes = published.Hashes with { Networks = [own, added], Topics = ["hope", "x"] },
         };
         var cancelled = Follow(labelled, cancellation);
         Assert.Equal(HashOf(cancellation), cancelled.Readable.Single());
@@ -45,7 +45,7 @@ public class FollowingASource
     [Fact]
     public void drops_only_the_labels_that_the_source_gave_up()
     {
-        var labelled = published with { Said = published.Said with { Tags = ["mat", "jul"] } };
+        var labelled = published with { Hashes = published.Hashes with { Tags = ["mat", "jul"] } };
         var content = Follow(
             labelled,
             invitation with
@@ -53,7 +53,7 @@ public class FollowingASource
                 Labels = SourceLabels.None,
                 Dropped = invitation.Labels,
             }
-        ).Said;
+        ).Hashes;
         Assert.Equal(("jul", 0, 0), (content.Tags.Single(), content.Topics.Length, content.Networks.Length));
     }
 
@@ -62,7 +62,7 @@ public class FollowingASource
     {
         var ofMember = Follow(Update.None, invitation with { Members = [owner] });
         var removal = cancellation with { RemovedFrom = [own], Members = [owner] };
-        var inTwo = Follow(ofMember with { Said = ofMember.Said with { Networks = [own, added] } }, removal);
+        var inTwo = Follow(ofMember with { Hashes = ofMember.Hashes with { Networks = [own, added] } }, removal);
 
         Assert.Contains(FeedId.OfNetwork(added), inTwo.Feeds);
         Assert.Equal(HashOf(cancellation), inTwo.Readable.Single());
@@ -72,7 +72,7 @@ public class FollowingASource
 
     [Fact]
     public void stays_out_of_a_network_that_removed_only_the_announcement() =>
-        Assert.Empty(Follow(published.With(new UpdateNetworkRemoved(own, null)), cancellation).Said.Networks);
+        Assert.Empty(Follow(published.With(new UpdateNetworkRemoved(own, null)), cancellation).Hashes.Networks);
 
     [Fact]
     public void stores_no_text_for_a_withdrawn_announcement()
@@ -93,7 +93,7 @@ public class FollowingASource
     [Theory, InlineData(false, false, true), InlineData(true, false, false), InlineData(false, true, false)]
     public void keeps_an_edit_unless_the_source_changes_or_erases(bool replaces, bool erases, bool stays)
     {
-        var edited = published with { Said = published.Said with { Texts = [edit] } };
+        var edited = published with { Hashes = published.Hashes with { Texts = [edit] } };
         var after = Follow(edited, cancellation with { ReplacesEdits = replaces, ErasesEarlier = erases });
         Assert.Equal(stays ? edit : HashOf(cancellation), after.Readable.Single());
     }

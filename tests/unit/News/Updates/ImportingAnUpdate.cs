@@ -61,7 +61,7 @@ public class ImportingAnUpdate
     public void an_edit_at_the_source_of_a_held_draft_is_an_edit_of_it() =>
         Assert.Equal(
             (UpdateState.Draft, second.Texts),
-            (held.After(Import(held, second)).State, held.After(Import(held, second)).Said.Texts)
+            (held.After(Import(held, second)).State, held.After(Import(held, second)).Hashes.Texts)
         );
 
     [Fact]
@@ -76,10 +76,10 @@ public class ImportingAnUpdate
         var after = before.After(ImportFromB(before, second, sourceA));
         Assert.Equal(
             (second.Texts[0], sourceB, "link-b"),
-            (after.Said.Texts[0], after.Imported!.Source, after.Imported.LinkHash)
+            (after.Hashes.Texts[0], after.Imported!.Source, after.Imported.LinkHash)
         );
         Assert.Empty(Import(after, first).Events);
-        Assert.Equal(first.Texts, after.After(ImportFromB(after, first)).Said.Texts);
+        Assert.Equal(first.Texts, after.After(ImportFromB(after, first)).Hashes.Texts);
     }
 
     [Fact]
@@ -99,7 +99,7 @@ public class ImportingAnUpdate
     public void a_topic_that_a_person_added_stays_with_the_sources_next_text()
     {
         var tagged = imported.After(imported.Revise(Editor(Kbt), NoChange with { Tags = ["kafé"] }));
-        Assert.Equal("kafé", Assert.Single(tagged.After(Import(tagged, second)).Said.Tags));
+        Assert.Equal("kafé", Assert.Single(tagged.After(Import(tagged, second)).Hashes.Tags));
     }
 
     [Fact]
@@ -198,5 +198,5 @@ public class ImportingAnUpdate
     private static ImportedFrom From(ContentHashes said) => new(sourceA, "link", said.Texts[0]);
 
     private static (int Revision, System.Collections.Immutable.ImmutableArray<TextHash> Texts) Of(Update update) =>
-        (update.Revision, update.Said.Texts);
+        (update.Revision, update.Hashes.Texts);
 }

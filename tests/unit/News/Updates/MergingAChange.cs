@@ -100,7 +100,7 @@ public class MergingAChange
         string outcome
     )
     {
-        var before = Draft with { Said = hashes };
+        var before = Draft with { Hashes = hashes };
         var current = before.With(new UpdateEdited(Merge(changes[first]).ApplyTo(hashes)));
         RevisionDecision revision = new(before, Merge(changes[second]), NothingMissing);
 
@@ -110,7 +110,7 @@ public class MergingAChange
     [Fact]
     public void files_to_erase_are_looked_up_again_after_any_concurrent_edit()
     {
-        var before = Draft with { Said = hashes };
+        var before = Draft with { Hashes = hashes };
         var edited = before.With(new UpdateEdited(hashes with { Topics = [] }));
         RevisionDecision revision = new(before, Merge(changes["tags"]), NothingMissing)
         {

@@ -18,7 +18,7 @@ public class NamingChangedFields
         };
         var changed = Published with
         {
-            Said = SaidIn(content.WithPictures([new(new("pic-a"), "Huset")])),
+            Hashes = SaidIn(content.WithPictures([new(new("pic-a"), "Huset")])),
             PublishAt = Noon,
         };
 
@@ -31,7 +31,7 @@ public class NamingChangedFields
     [Fact]
     public void a_new_file_is_not_named_as_media()
     {
-        var changed = Draft with { Said = Draft.Said with { Files = [new("fil-a")], Attached = "hash" } };
+        var changed = Draft with { Hashes = Draft.Hashes with { Files = [new("fil-a")], Attached = "hash" } };
         Assert.Equal("files", Assert.Single(changed.ChangedSince(Draft)));
     }
 }

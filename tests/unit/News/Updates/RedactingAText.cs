@@ -11,7 +11,7 @@ public class RedactingAText
     private static readonly Update Revised = Published.After(
         Published.Revise(Editor(Kbt), NoChange with { Texts = ImmutableArray.Create(newText) }, Noon.AddHours(1))
     );
-    private static readonly ImmutableArray<TextHash> First = Published.Said.Texts;
+    private static readonly ImmutableArray<TextHash> First = Published.Hashes.Texts;
 
     [Theory]
     [InlineData("owner's editor", "yes")]
@@ -53,7 +53,7 @@ public class RedactingAText
     public void of_what_the_current_revision_says_too_is_refused() =>
         Assert.Equal(
             "update.text_still_stands",
-            Word(Revised.Redact(Editor(Kbt), new(1, [], "navn"), Revised.Said.Texts, "hash", Noon))
+            Word(Revised.Redact(Editor(Kbt), new(1, [], "navn"), Revised.Hashes.Texts, "hash", Noon))
         );
 
     [Fact]
@@ -70,7 +70,7 @@ public class RedactingAText
     [Fact]
     public void of_a_draft_keeps_it_from_coming_out()
     {
-        var redacted = Draft.After(Draft.Redact(Editor(Kbt), new(1, [], "navn"), Draft.Said.Texts, "hash", Noon));
+        var redacted = Draft.After(Draft.Redact(Editor(Kbt), new(1, [], "navn"), Draft.Hashes.Texts, "hash", Noon));
         Assert.Equal("update.no_text", Word(redacted.Publish(Editor(Kbt), NothingMissing, Noon)));
     }
 

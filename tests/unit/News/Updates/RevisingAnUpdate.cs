@@ -18,7 +18,7 @@ public class RevisingAnUpdate
         var without = Draft.After(Draft.Revise(Editor(Kbt), NoChange with { Networks = [] }));
         var forMembers = NoChange with { Audience = Audience.Members };
         var (said, readBefore) = (
-            UpdateTexts.Changed(without.Said, forMembers),
+            UpdateTexts.Changed(without.Hashes, forMembers),
             Content with
             {
                 Audience = Audience.Members,
@@ -46,7 +46,7 @@ public class RevisingAnUpdate
 
     [Fact]
     public void keeps_what_is_left_out() =>
-        Assert.Equal(Published.Said with { Texts = Revised.Said.Texts }, Revised.Said);
+        Assert.Equal(Published.Hashes with { Texts = Revised.Hashes.Texts }, Revised.Hashes);
 
     [Fact]
     public void once_it_is_out_or_scheduled_needs_the_permission_to_publish()

@@ -27,9 +27,9 @@ public class RemovingAJointText
         var removed = shown.With(shown.RemoveNetwork(network, "hash").Events);
         var editor = TestCaller.Editor(shown.Owner);
 
-        var erasure = Assert.Single(removed.AcknowledgeRemoval(editor, network, Stream).Personal!.Value);
+        var erasure = Assert.Single(removed.AcknowledgeRemoval(editor, network, Stream).ExtraStatements!.Value);
 
-        Assert.True(erasure.ErasesText!("hash"));
+        Assert.True(erasure.ErasesTextWithHash!("hash"));
         Assert.NotNull(
             removed.AcknowledgeRemoval(editor with { Organisation = new("sagatun") }, network, Stream).Refusal
         );

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.OpenDoors;
 public class FindingAPlace
 {
     private static readonly DateTimeOffset now = new(2026, 12, 21, 10, 0, 0, TimeSpan.Zero);
-    private static readonly ImmutableArray<House> houses =
+    private static readonly ImmutableArray<CentreWithHours> houses =
     [
         Centre("bikuben", "Borkenes", "Nord-Norge", "77 00 00 00"),
         Centre("midtpunktet", "Grue", "Innlandet"),
@@ -90,7 +90,7 @@ public class FindingAPlace
     [Fact]
     public void leads_from_elverum_to_hamar()
     {
-        var doors = new Street(houses, now).From(PlaceNames.Find("Elverum")[0]);
+        var doors = new OpenCentres(houses, now).From(PlaceNames.Find("Elverum")[0]);
         Assert.Equal(
             ["sagatun", "midtpunktet", "example", "varres", "bikuben", "nowhere"],
             doors.Select(it => it.Centre.Value)
@@ -104,16 +104,16 @@ public class FindingAPlace
     {
         WeeklyTimes week = new([new([DayOfWeek.Monday], new(8, 0), new(15, 30))], []);
         CentreHours hours = new(week, Visits.WalkIn, Checked: new(2026, 12, 18));
-        ImmutableArray<House> all = [.. houses.Select(it => it.Id.Value == "sagatun" ? it with { Hours = hours } : it)];
+        ImmutableArray<CentreWithHours> all = [.. houses.Select(it => it.Id.Value == "sagatun" ? it with { Hours = hours } : it)];
 
         Assert.Equal(
             new(new("sagatun"), "62 50 97 55"),
-            new Street(all, now).Doors.Single(it => it.Centre.Value == "midtpunktet").Instead
+            new OpenCentres(all, now).Doors.Single(it => it.Centre.Value == "midtpunktet").Instead
         );
-        Assert.All(new Street(all, now.AddHours(9)).Doors, it => Assert.Null(it.Instead));
+        Assert.All(new OpenCentres(all, now.AddHours(9)).Doors, it => Assert.Null(it.Instead));
     }
 
-    private static House Centre(string id, string place, string? region, string? telephone = null) =>
+    private static CentreWithHours Centre(string id, string place, string? region, string? telephone = null) =>
         new(
             new(id),
             new(

@@ -30,7 +30,7 @@ public class ForecastingDoors
             now = now.AddMinutes(now.Minute % 30 is 0 or 29 ? 1 : 29 - (now.Minute % 30))
         )
         {
-            Street street = new(houses, now);
+            OpenCentres street = new(houses, now);
             Assert.Equal(street.Doors.AsEnumerable(), copy.Doors(now));
             Assert.Equal(
                 street.From(NetworkBackend.Places.PlaceNames.Find("Elverum")[0]).AsEnumerable(),
@@ -75,10 +75,10 @@ public class ForecastingDoors
             Copy([], TestClock.OrdinaryDay).IsCurrent(change, TestClock.OrdinaryDay.AddMinutes(minutes))
         );
 
-    private static DoorCopy Copy(House[] houses, DateTimeOffset now) =>
+    private static DoorCopy Copy(CentreWithHours[] houses, DateTimeOffset now) =>
         new(new SiteContext(SiteWords.Bokmal, "", "/", now), Forecasts.Of(houses, now), Change: 7, now);
 
-    private static House[] Houses(DateOnly today)
+    private static CentreWithHours[] Houses(DateOnly today)
     {
         CentreHours usual = new(new([new([.. everyDay], new(8, 0), new(15, 30))], []), Visits.WalkIn, Checked: today);
         return
@@ -117,7 +117,7 @@ public class ForecastingDoors
         ];
     }
 
-    private static House Centre(string id, string place, string? telephone, CentreHours? hours) =>
+    private static CentreWithHours Centre(string id, string place, string? telephone, CentreHours? hours) =>
         new(
             new(id),
             new(

@@ -96,7 +96,7 @@ public class SayingWhatWasDone
         var audited = (IConcept)
             Activator.CreateInstance(typeof(Concept<,>).MakeGenericType(parts), Activator.CreateInstance(concept))!;
         return audited
-            .Show(
+            .DescribeEvent(
                 id,
                 new(
                     1,

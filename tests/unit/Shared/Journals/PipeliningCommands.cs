@@ -55,10 +55,10 @@ public class PipeliningCommands
     public async Task answers_nobody_before_it_is_durable()
     {
         var first = _grain.Take("a");
-        Assert.Equal((false, 0), (first.IsCompleted, _grain.Journal.Durable.Version));
+        Assert.Equal((false, 0), (first.IsCompleted, _grain.Journal.DurableState.Version));
         _store.Let();
         await first;
-        Assert.Equal(1, _grain.Journal.Durable.Version);
+        Assert.Equal(1, _grain.Journal.DurableState.Version);
     }
 
     [Fact]
@@ -129,7 +129,7 @@ public class PipeliningCommands
         var second = _grain.Take("b");
         _store.LetAllBackwards();
         await Task.WhenAll(first, second);
-        Assert.Equal([1L, 2L], _grain.Journal.Outbox.Keys);
+        Assert.Equal([1L, 2L], _grain.Journal.UndeliveredMessages.Keys);
     }
 
     [Fact]
@@ -141,7 +141,7 @@ public class PipeliningCommands
         _store.Let();
         await Assert.ThrowsAsync<StorageException>(() => first);
         await second;
-        Assert.Equal([1L, 2L], _grain.Journal.Outbox.Keys);
+        Assert.Equal([1L, 2L], _grain.Journal.UndeliveredMessages.Keys);
     }
 
     [Fact]
@@ -196,7 +196,7 @@ public class PipeliningCommands
 
     private async Task<long> Look()
     {
-        await _grain.Journal.Settled(CancellationToken.None);
-        return _grain.Journal.Durable.Version;
+        await _grain.Journal.WaitUntilSettled(CancellationToken.None);
+        return _grain.Journal.DurableState.Version;
     }
 }

@@ -15,14 +15,14 @@ public class RetryingAnOutdatedWrite
     [InlineData(5, 5, false)]
     public async Task a_write_gets_at_most_five_attempts(int conflicts, int attempts, bool succeeds)
     {
-        var outcome = await Retry(() => Result(_attempts <= conflicts ? conflict : null).OutdatedIf(conflict));
+        var outcome = await Retry(() => Result(_attempts <= conflicts ? conflict : null).OutdatedIfRefusedWith(conflict));
         Assert.Equal((attempts, succeeds), (_attempts, outcome.Succeeded));
     }
 
     [Fact]
     public async Task another_refusal_is_returned_at_once()
     {
-        var outcome = await Retry(() => Result(CommonRefusals.NotAnEditor).OutdatedIf(conflict));
+        var outcome = await Retry(() => Result(CommonRefusals.NotAnEditor).OutdatedIfRefusedWith(conflict));
         Assert.Equal((1, CommonRefusals.NotAnEditor), (_attempts, outcome.Refusal));
     }
 
@@ -36,7 +36,7 @@ public class RetryingAnOutdatedWrite
     private static Outcome<string> Result(Refusal? refusal) => refusal is null ? "written" : refusal;
 
     private Task<Outcome<string>> Retry(Func<WriteAttempt<string>> write) =>
-        OptimisticWrite.Retry(() =>
+        OptimisticWrite.RetryWhileOutdated(() =>
         {
             _attempts++;
             return Task.FromResult(write());

@@ -31,28 +31,28 @@ internal sealed record Seats(ImmutableArray<string> Taken)
 
 internal sealed class SeatsConcept(int form = 1) : IAggregateDefinition<Seats, SeatEvent>
 {
-    public string Name => "seats";
+    public string GrainTypeName => "seats";
 
-    public char Prefix => 's';
+    public char KeyPrefix => 's';
 
-    public Seats Empty { get; } = new([]);
+    public Seats InitialState { get; } = new([]);
 
     public ImmutableArray<string> Tables => [];
 
-    public int SnapshotForm => form;
+    public int SnapshotFormatVersion => form;
 
     public bool HasOutbox => true;
 
     public Seats With(Seats state, SeatEvent change) =>
         change is SeatTaken taken ? new(state.Taken.Add(taken.Who)) : state;
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Seats, SeatEvent> happened) => [];
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Seats, SeatEvent> happened) => [];
 
     public string AuditSentence(string id, SeatEvent change) => "took a seat";
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Seats, SeatEvent> happened) => [];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Seats, SeatEvent> happened) => [];
 
-    public string? MessageFor(Seats before, Seats after) => after.Taken[^1];
+    public string? OutboxMessageFor(Seats before, Seats after) => after.Taken[^1];
 }
 
 /// <summary>One activation's journal of a row of seats, and how to ask it.</summary>

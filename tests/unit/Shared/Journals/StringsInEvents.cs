@@ -29,7 +29,7 @@ public class StringsInEvents
     private static IEnumerable<string> Staying(Type concept) =>
         from place in PlacesIn(Concepts.Parts(concept)[1], [], [])
         let payload = place.Reverse().Aggregate("\"text\"", (inner, name) => $"{{\"{name}\":{inner}}}")
-        where Concepts.TextsOf(concept).Take(payload).Texts is null
+        where Concepts.TextsOf(concept).ExtractTexts(payload).Texts is null
         select $"{Concepts.NameOf(concept)} {string.Join('.', place)}";
 
     /// <summary>Ids have types of their own, and are not looked into.</summary>

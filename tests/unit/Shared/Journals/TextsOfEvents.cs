@@ -9,7 +9,7 @@ public class TextsOfEvents
     private const string Payload =
         """{"owner":"kbt","facts":{"title":"Fredag","place":"Oslo","programme":[{"at":"09:00","title":"Åpning"},{"at":"10:00","title":"","by":[{"role":"Vert","of":"kbt"}]}]},"tags":["a","b"],"count":3}""";
 
-    private static readonly EventTexts texts = EventTexts.At(
+    private static readonly EventTexts texts = EventTexts.AtPaths(
         "facts.title",
         "facts.programme.title",
         "facts.programme.by.role",
@@ -20,15 +20,15 @@ public class TextsOfEvents
     [Fact]
     public void are_taken_out_of_the_payload_and_put_back()
     {
-        var (payload, taken) = texts.Take(Payload);
+        var (payload, taken) = texts.ExtractTexts(Payload);
 
         Assert.All(new[] { "Fredag", "Åpning", "Vert", "\"a\"" }, it =>
             Assert.DoesNotContain(it, payload, StringComparison.Ordinal)
         );
         Assert.Contains("\"place\":\"Oslo\"", payload, StringComparison.Ordinal);
-        Assert.Equal(taken!.Hash, EventTexts.HashOf(payload));
+        Assert.Equal(taken!.Hash, EventTexts.TextsHashOf(payload));
         Assert.Equal(WrittenText.Hash(taken.Title, taken.Body), taken.Hash);
-        var whole = JsonNode.Parse(EventTexts.Whole(payload, taken.Body))!.AsObject();
+        var whole = JsonNode.Parse(EventTexts.WithTexts(payload, taken.Body))!.AsObject();
         Assert.True(whole.Remove("textsHash"));
         Assert.Equal(Payload, whole.ToJsonString(JournalJson.Options));
     }
@@ -36,15 +36,15 @@ public class TextsOfEvents
     [Fact]
     public void are_empty_once_they_are_erased()
     {
-        var (payload, _) = texts.Take(Payload);
+        var (payload, _) = texts.ExtractTexts(Payload);
 
-        var erased = EventTexts.Whole(payload, null);
+        var erased = EventTexts.WithTexts(payload, null);
 
         Assert.Equal(
             """{"owner":"kbt","facts":{"title":"","place":"Oslo","programme":[{"at":"09:00","title":""},{"at":"10:00","title":"","by":[{"role":"","of":"kbt"}]}]},"tags":["",""],"count":3}""",
             erased
         );
-        Assert.Null(EventTexts.HashOf(erased));
+        Assert.Null(EventTexts.TextsHashOf(erased));
     }
 
     [Theory]
@@ -53,12 +53,12 @@ public class TextsOfEvents
     [InlineData("""{"facts":3}""")]
     public void leave_a_payload_without_any_as_it_is(string payload)
     {
-        Assert.Equal((payload, null), texts.Take(payload));
-        Assert.Equal(payload, EventTexts.Whole(payload, null));
+        Assert.Equal((payload, null), texts.ExtractTexts(payload));
+        Assert.Equal(payload, EventTexts.WithTexts(payload, null));
     }
 
     /// <summary>Otherwise a list of names would tell what was erased.</summary>
     [Fact]
     public void have_another_hash_each_time() =>
-        Assert.NotEqual(texts.Take(Payload).Texts!.Hash, texts.Take(Payload).Texts!.Hash);
+        Assert.NotEqual(texts.ExtractTexts(Payload).Texts!.Hash, texts.ExtractTexts(Payload).Texts!.Hash);
 }

@@ -21,7 +21,7 @@ public class WakingUp
         await new SeatsGrain(_store).Take("a");
         SeatsGrain woken = new(_store);
         await woken.Journal.Load(CancellationToken.None);
-        Assert.Equal("a", woken.Journal.Outbox[1]);
+        Assert.Equal("a", woken.Journal.UndeliveredMessages[1]);
     }
 
     [Fact]
@@ -32,7 +32,7 @@ public class WakingUp
         await grain.Journal.MarkDelivered(1, CancellationToken.None);
         SeatsGrain woken = new(_store);
         await woken.Journal.Load(CancellationToken.None);
-        Assert.Equal((true, true), (grain.Journal.Outbox.IsEmpty, woken.Journal.Outbox.IsEmpty));
+        Assert.Equal((true, true), (grain.Journal.UndeliveredMessages.IsEmpty, woken.Journal.UndeliveredMessages.IsEmpty));
     }
 
     [Fact]
@@ -72,7 +72,7 @@ public class WakingUp
         };
         SeatsGrain woken = new(_store, _snapshot, form: 2);
         await woken.Journal.Load(CancellationToken.None);
-        Assert.Equal((100, "x"), (woken.Journal.Durable.State.Taken.Length, woken.Journal.Durable.State.Taken[0]));
+        Assert.Equal((100, "x"), (woken.Journal.DurableState.State.Taken.Length, woken.Journal.DurableState.State.Taken[0]));
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public class WakingUp
         await Fill(1_100);
         SeatsGrain woken = new(_store);
         await woken.Journal.Load(CancellationToken.None);
-        Assert.Equal((1_100, 1_100), (woken.Journal.Durable.Version, woken.Journal.Durable.State.Taken.Length));
+        Assert.Equal((1_100, 1_100), (woken.Journal.DurableState.Version, woken.Journal.DurableState.State.Taken.Length));
     }
 
     [Fact]
@@ -90,8 +90,8 @@ public class WakingUp
         SeatsGrain lagging = new(_store);
         await lagging.Journal.Load(CancellationToken.None);
         await new SeatsGrain(_store).Take("a");
-        await lagging.Journal.Refresh(CancellationToken.None);
-        Assert.Equal((1, "a"), (lagging.Journal.Durable.Version, lagging.Journal.Outbox[1]));
+        await lagging.Journal.ReadNewEvents(CancellationToken.None);
+        Assert.Equal((1, "a"), (lagging.Journal.DurableState.Version, lagging.Journal.UndeliveredMessages[1]));
     }
 
     [Fact]
@@ -100,7 +100,7 @@ public class WakingUp
         SeatsGrain grain = new(_store);
         await grain.Take("a");
         await grain.Take("b");
-        Assert.Equal(["a"], (await grain.Journal.StateAt(1, CancellationToken.None)).Taken.ToArray());
+        Assert.Equal(["a"], (await grain.Journal.ReadStateAtVersion(1, CancellationToken.None)).Taken.ToArray());
     }
 
     /// <summary>Makes the stream as long as one that has a snapshot.</summary>

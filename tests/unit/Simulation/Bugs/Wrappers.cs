@@ -10,9 +10,9 @@ internal abstract class Mistaken<TState, TEvent>(IJournal<TState, TEvent> journa
 {
     public string Stream => journal.Stream;
 
-    public Versioned<TState> Durable => journal.Durable;
+    public Versioned<TState> DurableState => journal.DurableState;
 
-    public virtual ImmutableSortedDictionary<long, string> Outbox => journal.Outbox;
+    public virtual ImmutableSortedDictionary<long, string> UndeliveredMessages => journal.UndeliveredMessages;
 
     public virtual Task<Outcome<Versioned<TState>>> Record(
         Command command,
@@ -21,25 +21,25 @@ internal abstract class Mistaken<TState, TEvent>(IJournal<TState, TEvent> journa
         CancellationToken cancellation
     ) => journal.Record(command, decide, extras, cancellation);
 
-    public Task<TState> StateAt(long version, CancellationToken cancellation) => journal.StateAt(version, cancellation);
+    public Task<TState> ReadStateAtVersion(long version, CancellationToken cancellation) => journal.ReadStateAtVersion(version, cancellation);
 
-    public IAsyncEnumerable<(RecordedEvent Event, TState After)> History(CancellationToken cancellation) =>
-        journal.History(cancellation);
+    public IAsyncEnumerable<(RecordedEvent Event, TState After)> ReadHistory(CancellationToken cancellation) =>
+        journal.ReadHistory(cancellation);
 
-    public Task<ImmutableArray<TEvent>> ErasedAgain(
+    public Task<ImmutableArray<TEvent>> RepeatedErasureEvents(
         ImmutableArray<string> hashes,
         StoredText reason,
         CancellationToken cancellation
-    ) => journal.ErasedAgain(hashes, reason, cancellation);
+    ) => journal.RepeatedErasureEvents(hashes, reason, cancellation);
 
     public Task MarkDelivered(long version, CancellationToken cancellation) =>
         journal.MarkDelivered(version, cancellation);
 
-    public Task Settled(CancellationToken cancellation) => journal.Settled(cancellation);
+    public Task WaitUntilSettled(CancellationToken cancellation) => journal.WaitUntilSettled(cancellation);
 
     public Task Load(CancellationToken cancellation) => journal.Load(cancellation);
 
-    public Task Refresh(CancellationToken cancellation) => journal.Refresh(cancellation);
+    public Task ReadNewEvents(CancellationToken cancellation) => journal.ReadNewEvents(cancellation);
 }
 
 /// <summary>Answers a "no" as soon as it is decided.</summary>

@@ -70,7 +70,7 @@ internal sealed class Connection(Database database, Place outside, Func<Faults> 
     private async Task<AppendResult> InTwo(AppendRequest request)
     {
         var result = await Add(() => database.Apply(request), () => { });
-        return result is AppendResult.Appended appended && request.Command is not null
+        return result is AppendResult.Appended appended && request.CommandToRemember is not null
             ? await Add(
                 () =>
                 {
@@ -84,22 +84,22 @@ internal sealed class Connection(Database database, Place outside, Func<Faults> 
 
     private async Task<AppendResult> FeedsAfterwards(AppendRequest request)
     {
-        var result = await Add(() => database.Apply(request with { Shared = [] }), () => { });
-        if (result is AppendResult.Appended && !request.Shared.IsEmpty)
+        var result = await Add(() => database.Apply(request with { SharedEvents = [] }), () => { });
+        if (result is AppendResult.Appended && !request.SharedEvents.IsEmpty)
         {
             await Add(
                 () =>
                     database.Apply(
                         request with
                         {
-                            Stream = request.Shared[0].Stream,
-                            Expected = AppendRequest.AnyVersion,
+                            Stream = request.SharedEvents[0].Stream,
+                            ExpectedVersion = AppendRequest.AnyVersion,
                             Events = [],
                             Texts = [],
-                            Personal = [],
-                            Message = null,
-                            Command = null,
-                            Follows = null,
+                            ExtraStatements = [],
+                            OutboxJson = null,
+                            CommandToRemember = null,
+                            PrecedingAppend = null,
                         }
                     ),
                 () => { }
@@ -110,13 +110,13 @@ internal sealed class Connection(Database database, Place outside, Func<Faults> 
     }
 
     private async Task<AppendResult> Believing(AppendRequest request) =>
-        await Add(() => database.Apply(request), () => { }) is var result && result is AppendResult.Stale
+        await Add(() => database.Apply(request), () => { }) is var result && result is AppendResult.VersionConflict
             ? new AppendResult.Appended(1)
             : result;
 
     private Task<AppendResult> Promise(AppendRequest request)
     {
-        if (database.Find(request.Command!.Id) is not null || database.VersionOf(request.Stream) != request.Expected)
+        if (database.Find(request.CommandToRemember!.Id) is not null || database.VersionOf(request.Stream) != request.ExpectedVersion)
         {
             return Add(() => database.Apply(request), () => { });
         }

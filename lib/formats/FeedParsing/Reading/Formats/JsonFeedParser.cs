@@ -87,7 +87,7 @@ internal static class JsonFeedParser
 
         try
         {
-            return JsonDocument.Parse(JsonRepair.Of(text), lenient);
+            return JsonDocument.Parse(JsonRepair.Repair(text), lenient);
         }
         catch (JsonException)
         {

@@ -8,7 +8,7 @@ namespace NetworkBackend.Sources.Reading.Formats;
 /// </summary>
 internal static class JsonRepair
 {
-    public static string Of(string text)
+    public static string Repair(string text)
     {
         StringBuilder mended = new(text.Length + 16);
         Stack<char> open = new();

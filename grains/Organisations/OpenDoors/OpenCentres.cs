@@ -11,7 +11,7 @@ namespace NetworkBackend.OpenDoors;
 /// <summary>A centre with what it says about its door.</summary>
 /// <param name="Id">The centre.</param>
 /// <param name="Hours">Its opening hours; null if nobody has written them.</param>
-internal sealed record House(OrganisationId Id, CentreProfile Profile, CentreHours? Hours)
+internal sealed record CentreWithHours(OrganisationId Id, CentreProfile Profile, CentreHours? Hours)
 {
     public string? Telephone => Hours?.Telephone ?? Profile.Contact?.Telephone;
 
@@ -27,7 +27,7 @@ internal sealed record House(OrganisationId Id, CentreProfile Profile, CentreHou
     public DateTimeOffset Changed { get; init; }
 
     /// <summary>The distance in kilometres. Without it, a centre of the same region counts as near.</summary>
-    public double DistanceTo(House other)
+    public double DistanceTo(CentreWithHours other)
     {
         if (Place is { } here && other.Place is { } there)
         {
@@ -39,7 +39,7 @@ internal sealed record House(OrganisationId Id, CentreProfile Profile, CentreHou
 }
 
 /// <summary>All centres' doors at a moment, each computed once: which are open, and which are near. Immutable.</summary>
-internal sealed class Street
+internal sealed class OpenCentres
 {
     /// <summary>The order in which people want to see them: where they can go now, then later, then whom they can ring.</summary>
     private static readonly ImmutableArray<DoorState> order =
@@ -59,18 +59,18 @@ internal sealed class Street
 
     private readonly ImmutableArray<(Door Door, Place? Place)> byState;
     private readonly FrozenDictionary<OrganisationId, int> positions;
-    private readonly House[] answering;
+    private readonly CentreWithHours[] answering;
     private readonly DateTimeOffset computed;
 
     /// <param name="houses">The centres. Those that are equally near stay in this order.</param>
     /// <param name="now">The moment.</param>
     /// <param name="walkIns">What people can just come to in each house for the rest of the day.</param>
-    public Street(IEnumerable<House> houses, DateTimeOffset now, ILookup<OrganisationId, WalkInItem>? walkIns = null)
+    public OpenCentres(IEnumerable<CentreWithHours> houses, DateTimeOffset now, ILookup<OrganisationId, WalkInItem>? walkIns = null)
     {
-        (House House, Door Door)[] doors = [.. houses.Select(it => (it, HouseDoor.At(it, walkIns?[it.Id] ?? [], now)))];
+        (CentreWithHours House, Door Door)[] doors = [.. houses.Select(it => (it, HouseDoor.At(it, walkIns?[it.Id] ?? [], now)))];
         answering = [.. doors.Where(it => AnswersTelephone(it.Door)).Select(it => it.House)];
         var towns = doors.ToLookup(it => it.Door.Town, StringComparer.OrdinalIgnoreCase);
-        (House House, Door Door)[] all = [.. doors.Select(it => (it.House, WithNeighbours(it.House, it.Door)))];
+        (CentreWithHours House, Door Door)[] all = [.. doors.Select(it => (it.House, WithNeighbours(it.House, it.Door)))];
         byState =
         [
             .. all.OrderByDescending(it => it.Door.CanWalkIn)
@@ -90,7 +90,7 @@ internal sealed class Street
         computed = now;
         ChangesAt = Doors.Select(it => it.ChangesAt).Append(Oslo.EndOf(Oslo.DayOf(now))).Min();
 
-        Door WithNeighbours(House house, Door door) =>
+        Door WithNeighbours(CentreWithHours house, Door door) =>
             door with
             {
                 Instead = door.Telephone is null ? AnsweringNear(house) : null,
@@ -124,7 +124,7 @@ internal sealed class Street
     public ImmutableArray<Door> From(Place here) => NearestDoors.From(here, byState);
 
     /// <summary>The nearest centre that is open by its hours and has a telephone number; null if there is none.</summary>
-    public OtherTelephone? AnsweringNear(House house) =>
+    public OtherTelephone? AnsweringNear(CentreWithHours house) =>
         answering.MinBy(house.DistanceTo) is { Telephone: { } number } nearest ? new(nearest.Id, number) : null;
 
     /// <summary>Examples have the number 00 00 00 00, which nobody answers.</summary>

@@ -1,6 +1,6 @@
 namespace NetworkBackend.Shared.Journals;
 
-internal static class Clock
+internal static class MicrosecondClock
 {
     /// <summary>The current time in whole microseconds, as both databases store it.</summary>
     public static DateTimeOffset Now(this TimeProvider clock)

@@ -5,17 +5,17 @@ using NetworkBackend.OpenDoors;
 
 namespace NetworkBackend.Agendas;
 
-/// <summary>The houses and offerings that the days of an activity depend on. Pure.</summary>
+/// <summary>The centres' premises and the offerings that the days of an activity depend on. Pure.</summary>
 /// <param name="House">Finds a centre that is not closed for good.</param>
 /// <param name="OfferingOf">Finds the public offering that an activity names.</param>
-internal sealed record Surroundings(Func<OrganisationId, House?> House, Func<ActivityView, OfferingView?> OfferingOf)
+internal sealed record VenueLookup(Func<OrganisationId, CentreWithHours?> House, Func<ActivityView, OfferingView?> OfferingOf)
 {
-    public static Surroundings None { get; } = new(_ => null, _ => null);
+    public static VenueLookup None { get; } = new(_ => null, _ => null);
 
     public PlacedActivity Placed(ActivityView activity) => new(activity, House, OfferingOf(activity));
 
     /// <summary>The same with one side of a change.</summary>
-    public Surroundings With(WatchedChange change, WatchedFacts? facts)
+    public VenueLookup With(WatchedChange change, WatchedFacts? facts)
     {
         if (change.Offering is not { } offering)
         {
